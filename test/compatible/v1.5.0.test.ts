@@ -89,6 +89,18 @@ describe('the course', { timeout: 300_000 }, () => {
     expect(code, all).toBe(0)
   })
 
+  test.each([
+    ['another label', '●──add──', '●──book─', 0, /output \(advice\).*--update/s],
+    ['another verdict', 'violated  EffectOnce', 'held so far  EffectOnce', 1, /prints different output/],
+  ])('is audited by its verdicts, if its recording has %s', (_, recorded, changed, exitCode, words) => {
+    const { run, read, write } = copyReleased()
+    const lesson = 'course/lessons/02-receipts.md'
+    write(lesson, read(lesson).replace(recorded, changed))
+    const { code, all } = run('audit --lessons --strict --course course')
+    expect(all).toMatch(words)
+    expect(code, all).toBe(exitCode)
+  })
+
   test('gives its submissions the same marks', () => {
     const { run, read } = copyUpgraded()
     const { code, all } = run('grade class --assignment hw1 --course course')

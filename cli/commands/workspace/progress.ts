@@ -38,7 +38,7 @@ import { writeOwnFiles } from './writeOwnFiles.ts'
 
 const MAX_LISTED = 20
 
-/** An exported file. It has no `reviews` if the learner has none, or if an earlier release wrote it. */
+/** An exported file. It has no `reviews` if the learner has none. */
 type Exported = Progress & { readonly reviews?: unknown }
 
 export const progress: CliCommand = {

@@ -29,7 +29,7 @@ export const rules = {
     says: 'A `read` may be refused too, but only if a larger token has already read or written the key.',
     hint: 'A token equal to the highest one is current, and each key has its own highest token.',
     section: 'The fencing algorithm',
-    card: 'if `token < highest`: reject `token` unless',
+    card: "if `token < highest`: reject the read's `token`",
   },
   retry: {
     says: 'If a `write` that was applied arrives again, it gets `written` and changes nothing, even if others have written since.',

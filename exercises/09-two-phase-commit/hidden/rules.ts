@@ -10,7 +10,7 @@ export const coordinatorRules = {
     says: 'Decide commit as soon as every participant has voted yes, and never without all of those votes.',
     hint: 'Keep the names of the yes voters for each tx. A vote can arrive twice, and in any order.',
     section: 'The prepare phase and the commit phase',
-    card: 'if `votes` now has every participant',
+    card: 'if it was a yes, and `votes` now has every participant',
   },
   no: {
     says: 'Decide abort as soon as a no arrives.',
@@ -99,7 +99,7 @@ export const participantRules = {
         'Can you still find the transaction, also after a restart? Commit and abort both need the output.',
     },
     section: 'The prepare phase and the commit phase',
-    card: 'else log it in `phase`',
+    card: 'else log the decision',
   },
   final: {
     says: 'Never output a different decision.',

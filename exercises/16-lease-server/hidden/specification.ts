@@ -13,7 +13,7 @@ export const rules = {
     says: 'A grant carries the current value, which is that of the last completed write, even after a crash.',
     hint: 'Apply writes in the order of arrival, sync before you confirm or grant the value, and read the value when you send the grant. An empty string is a value too.',
     section: 'The rules of a lease',
-    card: 'apply each queued write',
+    card: 'dequeue and apply each write',
   },
   useMs: {
     says: '`useMs` must be safe for any clock rates within `drift`, and at least nine tenths of the longest safe time.',
@@ -36,7 +36,7 @@ export const rules = {
     says: 'As soon as all leases have ended, complete the waiting writes in the order of their arrival, and reply `put_ok` to each exactly once.',
     hint: 'Queue every write, and complete the whole queue in order after each put, approval and expiry, and at the end of recovery. Leases and recovery last exactly termMs, and nothing but a grant may restart a timer.',
     section: 'Recall and expiry',
-    card: 'apply each queued write',
+    card: 'dequeue and apply each write',
   },
   noGrant: {
     says: 'Grant no new lease while a write is waiting, so that a write waits for one term at most.',

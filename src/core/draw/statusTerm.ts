@@ -1,4 +1,4 @@
-/** Serves `ClusterNode` and `NodeLog`, the released views that have a node's term only at the end of its status. */
+/** Reads a node's term from the end of its status, which is all that `ClusterNode` and `NodeLog` have. */
 import { type Hue, termHue } from '../base/views/scene.ts'
 
 /** Returns the color of the term in a status such as `leader T2`. */

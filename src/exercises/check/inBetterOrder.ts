@@ -1,6 +1,6 @@
 /**
  * Chooses the order in which an answer's handlers see the collections in their state. Sorted states make searches up
- * to eleven times smaller, and released answers may rely on them, so they come first. If a failure may be due to the
+ * to eleven times smaller, and answers may rely on them, so they come first. If a failure may be due to the
  * sorting, everything is checked again in JavaScript's insertion order. One of the two reports counts as a whole,
  * because an answer that needs a different order for each check is wrong.
  */

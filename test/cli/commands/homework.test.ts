@@ -94,7 +94,7 @@ describe('an assignment with a private check', { timeout: 300_000 }, () => {
       join(ROOT, 'exercises/07-token-bucket/hidden/solution.ts'),
     )
     expect(out).not.toContain(PRIVATE)
-    expect(out).toContain('All 11 public checks held')
+    expect(out).toContain('All 11 public checks passed')
     expect(out).toMatch(/adds 1 private check, worth 8 points\s+hw1 scales all 25 points to 60/)
     expect(code).toBe(0)
   })
@@ -276,7 +276,7 @@ describe('an assignment with a private check', { timeout: 300_000 }, () => {
     const page = new TextDecoder().decode(pages[0]!.read())
     expect(all).toContain('Ann Lee token-bucket 40.8 of 60')
     expect(page).toMatch(
-      /only your instructor can see.*earned 40.8 of 40.8 points.*All 11 public checks held/s,
+      /only your instructor can see.*earned 40.8 of 40.8 points.*All 11 public checks passed/s,
     )
     expect(page).not.toMatch(/17 of 17|17\/17/)
     for (const text of [

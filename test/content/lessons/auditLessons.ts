@@ -68,7 +68,7 @@ export function auditLessons(part: string): void {
       tags: CI_LESSONS.includes(file) ? ['ci'] : [],
     }, async () => {
       const source = readLessonSource(folder, file)
-      const lesson = parseLesson(file, source, readVersions(folder, file))
+      const lesson = { ...parseLesson(file, source, readVersions(folder, file)), isBuiltIn: true }
       const updates = inject('update')
       const { issues, text, cells, variants } = await auditLesson(lesson, source, {
         input,

@@ -36,7 +36,7 @@ export type AppVerdict =
 
 /**
  * What it takes to replay a run: the model's observables (`senses`), and the index of each step among the possible ones.
- * Its members, and the fields called `trail` that hold one, keep their older names because they have been released.
+ * Its members, and the fields called `trail` that hold one, have the names that the manual documents.
  */
 export interface ReplayPath {
   readonly senses: readonly (

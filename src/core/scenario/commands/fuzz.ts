@@ -216,7 +216,7 @@ function optionsOf(session: Session, words: readonly Word[]): FuzzOptions & Runs
       )
     readSetting(session, name, set.value, limits, runs)
   }
-  // Released scenarios rely on crashes inside handlers even with crashes=0, but none of them has a strict protocol.
+  // In the long form, crashes inside handlers have a separate setting, as the manual says.
   if (session.current.model.protocol.strict && limits.crashes === 0) limits.crashInside ??= 0
   checkByzantineSettings(session, words, limits)
   const here = moments.length === 0 ? {} : { from: session.world }
