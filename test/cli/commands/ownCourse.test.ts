@@ -141,7 +141,7 @@ test('a generator says why it gave up, and takes the situation and budgets of a 
   )
   generate('lesson c --after request\tcy\tn1\ttake;request\tdi\tn2\ttake --crashes 1 --timeouts 0')
   expect(readFileSync(join(home, 'guided/lessons/49-c.md'), 'utf8')).toMatch(
-    /# Controls: rule\.force.*\tdi\t.*explore Unique crashes=1 timeouts=0\n----\nUnique +violated/s,
+    /# Controls: rule\.force.*\tdi\t.*explore Unique crashes=1 timeouts=0\n---- 2\.0\nUnique +violated/s,
   )
 })
 
@@ -274,13 +274,13 @@ test('audit reports each error introduced into the new lesson', { timeout: 120_0
   expect(readFileSync(file, 'utf8')).toBe(text)
 })
 
-test('audit only advises an update if the expected output is worded differently', {
+test('audit only advises an update if another release recorded other words', {
   timeout: 120_000,
 }, () => {
   const [name] = readdirSync(join(course, 'lessons')).filter((file) => file.endsWith('-tickets.md'))
   const file = join(course, 'lessons', name!)
   const text = readFileSync(file, 'utf8')
-  writeFileSync(file, text.replace(/ {2}violated: counterexample in/, '  violated after'))
+  writeFileSync(file, text.replaceAll('---- 2.0', '---- 1.9').replace('counterexample in', 'found after'))
   const { code, out } = splitbrain('audit tickets --lessons')
   writeFileSync(file, text)
   expect(out).toContain('output (advice)')
