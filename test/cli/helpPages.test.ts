@@ -22,16 +22,11 @@ async function printed(words: string): Promise<string[]> {
 const commandsIn = (lines: readonly string[]): string[] =>
   lines.flatMap((line) => /^ {2}(?!help )([a-z]+)/.exec(line)?.[1] ?? [])
 
-test('every command but the alias story is in one group, and in help --all', async () => {
+test('every command is in one group, and in help --all', async () => {
   const pages = await Promise.all(['help', 'help course', 'help experiment', 'help teach'].map(printed))
   const all = await printed('help --all')
   expect(commandsIn(all)).toEqual(commandsIn(pages.flat()))
-  expect(commandsIn(all).sort()).toEqual(
-    Object.keys(COMMANDS)
-      .filter((name) => name !== 'story')
-      .sort(),
-  )
-  expect((await printed('help story'))[0]).toMatch(/^Usage: .* story /)
+  expect(commandsIn(all).sort()).toEqual(Object.keys(COMMANDS).sort())
   expect(all.join('\n')).toContain('--workspace <folder>')
   expect((await printed('help check'))[0]).toMatch(/^Usage: .* check /)
 })

@@ -400,7 +400,7 @@ describe('judge', () => {
 })
 
 test('--version', () => {
-  expect(splitbrain(['--version']).out).toMatch(/^\d+\.\d+\.\d+\n$/)
+  expect(splitbrain(['--version']).out).toMatch(/^\d+\.\d+\.\d+(?:-dev)?\n$/)
 })
 
 test('a screen reader gets each lesson as a sentence with its whole title', () => {

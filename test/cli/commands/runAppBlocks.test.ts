@@ -31,7 +31,7 @@ test.each([
 
 test.each([
   ['a check', appBlock('a', FIX.replace('race(safe)', '{ ...race(safe), atEnd: { Empty: () => true } }'))],
-  ['a recording that differs', appBlock('a', FIX, '----', 'other')],
+  ['a recording that differs', appBlock('a', FIX, '---- 2.0', 'other')],
 ])('the warning of %s fails only on request', (_, text) => {
   expect([run(text), run(text, '--fail-on-warning')]).toEqual([
     [0, '✓17'],

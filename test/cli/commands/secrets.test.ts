@@ -117,7 +117,7 @@ test('no comment, draft or stray file reaches the handout or the website', () =>
       .replace('```logs\n', 'SECRET-between\n\n$&# SECRET-logs\n')
       .replace(/^lesson: .*/m, 'lesson: retries'),
   )
-  expect(run('audit retries --update').code).toBe(0)
+  expect(run('audit retries --update').out).toContain('a comment in the syntax of Obsidian')
   expect(read('c/lessons/46-retries.md')).toContain(BODY.slice(0, BODY.indexOf('explore')))
 
   const handout = run('handout out/handout')

@@ -47,8 +47,8 @@ beforeAll(() => {
   user.write('c/protocols/coin.ts', COIN)
 })
 
-function auditCells(cells: readonly (readonly [info: string, source: string])[], rules = 6) {
-  user.write('c/course.yaml', `title: C\nrules: ${rules}\n`)
+function auditCells(cells: readonly (readonly [info: string, source: string])[]) {
+  user.write('c/course.yaml', 'title: C\n')
   const fences = cells.map(([info, source]) => `\`\`\`${info}\n${source}\n\`\`\`\n`)
   user.write('c/lessons/46-page.md', `---\ntitle: Page\n---\n\n${fences.join('\n')}`)
   const { code, out } = user.run('audit page --update --json')
@@ -61,11 +61,10 @@ test('a page with only a title and a sound figure has no issues', () => {
   expect(auditCells([['scenario id=a', cell]])).toEqual({ code: 0, issues: [] })
 })
 
-test('a search that reads the clock without ticks fails, but is only advice under older rules', () => {
+test('a search that reads the clock without ticks fails', () => {
   const cells = [['scenario id=a', `${FENCING}\nexplore FencedMonotonic`]] as const
   const issues = [{ remedy: expect.stringContaining('ticks=1') }]
   expect(auditCells(cells)).toMatchObject({ code: 1, issues })
-  expect(auditCells(cells, 5)).toMatchObject({ code: 0, issues })
 })
 
 test.each([
@@ -73,10 +72,9 @@ test.each([
   ['nodes that never rest', 'cluster restless\nexplore Done timeouts=1', 'did not judge Done'],
   ['a check of a livelock', 'cluster coin\nstep 5\ncheck Done', 'checks Done before'],
   ['a picture that throws', '# Figure: A node\ncluster drawn\nrun 1ms\nshow cluster', 'smudge'],
-])('a figure with %s fails, but is only advice under older rules', (_, source, says) => {
+])('a figure with %s fails', (_, source, says) => {
   const issues = [{ message: expect.stringContaining(says) }]
   expect(auditCells([['scenario id=a', source]])).toMatchObject({ code: 1, issues })
-  expect(auditCells([['scenario id=a', source]], 5)).toMatchObject({ code: 0, issues })
 })
 
 test('a livelock is not shown as a pass, so a control that ends it changes something', () => {

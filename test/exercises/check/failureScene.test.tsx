@@ -146,7 +146,7 @@ describe('an answer of several files', () => {
   })
 
   test("a reason sets off a property's name with a colon", () => {
-    const checks = failed.checks.map((check) => ({ ...check, why: 'ValidLog, the log is a prefix' }))
+    const checks = failed.checks.map((check) => ({ ...check, why: 'ValidLog: the log is a prefix' }))
     expect(printed({ ...failed, checks })).toContain('ValidLog: The log is a prefix.')
   })
 

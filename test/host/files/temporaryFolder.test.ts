@@ -17,12 +17,9 @@ test('the folder of a dead process is removed at once, or when it is old if it m
   const dead = spawnSync(process.execPath, ['--version']).pid
   const hours = (n: number) => new Date(Date.now() - n * 3_600_000)
   const folders = [
-    [`splitbrain-${dead}-aB3dEf`, 2, false],
-    ['splitbrain-types-aB3dEf', 2, false],
-    [`splitbrain-${dead}-aB3dEg`, 0, true],
     [`splitbrain-${dead}-otheraaB3dEf`, 0, true],
     [`splitbrain-${dead}-otherbaB3dEf`, 2, false],
-    [`splitbrain-${process.pid}-aB3dEf`, 2, true],
+    [`splitbrain-${process.pid}-otheraaB3dEf`, 2, true],
     ['splitbrain-mine', 2, true],
   ] as const
   for (const [name, age] of folders) {

@@ -12,11 +12,10 @@ import {
   utimesSync,
   writeFileSync,
 } from 'node:fs'
-import { tmpdir } from 'node:os'
+import { hostname, tmpdir } from 'node:os'
 import { join } from 'node:path'
 import process from 'node:process'
 import { afterEach, beforeEach, expect, onTestFinished, test, vi } from 'vitest'
-import { kitFile } from '../../../src/host/files/kitFile.ts'
 import { updateFile } from '../../../src/learner/workspace/updateFile.ts'
 
 const now = new Date('2026-11-22T21:15:00Z')
@@ -31,9 +30,10 @@ const file = (name = 'progress.json') => join(folder, name)
 
 test('four processes that each add fifty items lose none of them', async () => {
   const script = `
-    import { changeKept } from ${JSON.stringify(kitFile('index.js').href)}
+    await import('tsx')
+    const { updateFile } = await import('${new URL('../../../src/learner/workspace/updateFile.ts', import.meta.url)}')
     for (let i = 0; i < 50; i++)
-      changeKept({ folder: ${JSON.stringify(folder)} }, 'progress.json', (text) => {
+      updateFile({ folder: ${JSON.stringify(folder)} }, 'progress.json', (text) => {
         const before = text === null ? { schemaVersion: 1, done: [] } : JSON.parse(text)
         return JSON.stringify({ ...before, done: [...before.done, process.argv[1] + i] })
       }, new Date(0))`
@@ -49,8 +49,8 @@ test('the lock of a killed process does not block, regardless of its timestamp',
   const wait = vi.spyOn(Atomics, 'wait')
   onTestFinished(() => wait.mockRestore())
   for (const hours of [-1, 0, 1]) {
-    writeFileSync(file('progress.json.lock'), String(dead))
-    writeFileSync(file(`progress.json.${dead}.new`), '{')
+    writeFileSync(file('progress.json.lock'), `${dead} ${hostname()}`)
+    writeFileSync(file(`.splitbrain-${dead}-0123abcd.new`), '{')
     const date = new Date(Date.now() + hours * 3_600_000)
     utimesSync(file('progress.json.lock'), date, date)
     updateFile({ folder }, 'progress.json', () => `{ "schemaVersion": 1, "hours": ${hours} }`, now)

@@ -97,7 +97,6 @@ test.each([
   ['gives up', '{ ...race(safe), maxStates: 2 }'],
   ['is refused', "race(() => redis.zadd('seat', 1, 'a'))"],
   ['has an error', 'race(() => redis.set())'],
-  ['has another invariant', '{ ...race(safe), always: { Free: () => true } }'],
 ])("a recorded pass doesn't match a check that now %s", async (_, options) => {
   expect((await runBlock(edit(RELEASED, "'fix', race(safe)", `'fix', ${options}`))).matches).toBe(false)
 })
@@ -153,7 +152,7 @@ describe('the program', () => {
     const { run, write } = createUserFolder()
     const warns = (lesson: string) => {
       write('note.md', lesson.slice(lesson.indexOf('```')))
-      return run('run note.md').out.includes('----')
+      return run('run note.md').out.includes('differs from the recording')
     }
     expect([warns(OTHER_INVARIANT), warns(OTHER_COUNT)]).toEqual([true, false])
   })

@@ -79,12 +79,12 @@ describe('a whole lesson', () => {
     expect(stateOf(notebook, 'down')).toMatchObject({ status: 'done', problem: null, matches: null })
     expect(stateOf(notebook, 'X-1')).toMatchObject({ status: 'done', unproven: [] })
     const now = rewrite(source(), notebook)
-    expect(now).toMatch(/texts.length \+ now\n----\n1\n\nup\ntm .* 0\nrm1 .* 1\nrm2 .* 1\n```/)
+    expect(now).toMatch(/texts.length \+ now\n---- 2\.0\n1\n\nup\ntm .* 0\nrm1 .* 1\nrm2 .* 1\n```/)
     expect(rewrite(now, await runAll(now.split('---\n\n')[1]))).toBe(now)
   })
 
   test('does not prove a claim if the output differs', { tags: 'full' }, async () => {
-    const notebook = await runAll(CELLS.replace('1 in flight\n[', '2 in flight\n['))
+    const notebook = await runAll(CELLS.replace('----\n1 in flight\n[', '---- 2.0\n2 in flight\n['))
     expect(stateOf(notebook, 'X-1').unproven).toEqual(['numbers: the cell flight printed something else'])
   })
 

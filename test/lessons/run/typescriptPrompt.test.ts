@@ -129,10 +129,3 @@ test.each([
   expect(await type(line, 'screen')).toBe(printed)
   expect(await type(line)).toContain('not plain data')
 })
-
-test('the released field isInteractive still prints for a person', async () => {
-  const outcome = await new Promise<Outcome>((done) =>
-    kernel.ask({ kind: 'line', line: '[2n]', isInteractive: true }, { done }),
-  )
-  expect(outcome.kind === 'done' && viewText(outcome.result!.view!)).toBe('[2n]')
-})

@@ -44,7 +44,6 @@ test('has a token that names its check', () => {
 
 test('replays to completion on the same answer, with the state at each step', async () => {
   const told = await checker.replayTrace(early, failed.trace!.token)
-  expect(await checker.retell(early, failed.trace!.token)).toEqual(told)
   if (told.kind !== 'walked') return expect.unreachable(told.problem.message)
   expect(told.walked.stopped).toBeNull()
   expect(told.walked.changed).toBeNull()

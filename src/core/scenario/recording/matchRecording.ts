@@ -67,9 +67,11 @@ function findDifferentVerdict(printed: string, expected: string): Difference | n
     expected: recorded ? expected.split('\n')[recorded.at]! : null,
     printed: found ? printed.split('\n')[found.at]! : null,
   })
+  const findOther = (): RecordedVerdict | undefined =>
+    now.find(({ subject }) => !then.some((recorded) => recorded.subject === subject))
   for (const recorded of then) {
     const found = waiting.get(recorded.subject)?.shift()
-    if (found?.outcome !== recorded.outcome) return differ(recorded, found)
+    if (found?.outcome !== recorded.outcome) return differ(recorded, found ?? findOther())
   }
   const unexpected = [...waiting.values()].flat().find(({ outcome }) => outcome !== 'held')
   return unexpected === undefined ? null : differ(undefined, unexpected)

@@ -1,6 +1,6 @@
 /** Loads the lessons of a course from their files. */
 
-import { join } from 'node:path'
+import { join, resolve } from 'node:path'
 import { catchError } from '../../../core/base/errors.ts'
 import { CourseFileProblem } from '../../../host/files/courseFiles.ts'
 import { packageRoot } from '../../../host/files/packageRoot.ts'
@@ -85,7 +85,7 @@ function loadLessons(files: readonly Pick<LessonFile, 'file' | 'folder'>[]): Cou
 
 /** Marks a lesson as built in if it was read from our own folder. */
 export function withOrigin(lesson: Lesson, folder: string): Lesson {
-  return { ...lesson, isBuiltIn: folder === join(packageRoot(), 'lessons') }
+  return { ...lesson, isBuiltIn: resolve(folder) === join(packageRoot(), 'lessons') }
 }
 
 /** Returns a built-in lesson without its translation. */
