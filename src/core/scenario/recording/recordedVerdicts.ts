@@ -20,9 +20,9 @@ const SEARCH =
 const EXPECTATION = /^(?:not so: (?<failed>.+)|no verdict on (?<undecided>.+?):)/
 /** A `replay` that couldn't take all of its steps. */
 const STOPPED = /^The story stops at step /
-/** `✓ a lease: Fresh, Cached held in all 1,170 states`. The last colon before the verdict ends the check's name. */
+/** `✓ a lease: Fresh, Cached held in all 1,170 states`. One that was refused counts as having given up. */
 const CHECK =
-  /^[✓✗?] (?<check>.+): (?:(?<names>.+?) (?<outcome>held(?= in (?:all|the) )|is violated\b)|the search gave up)/
+  /^[✓✗?] (?<check>.+): (?:(?<names>.+?) (?<outcome>held(?= in (?:all|the) )|is violated\b)|the search gave up|there is an error|this code )/
 
 export function recordedVerdicts(recording: string): RecordedVerdict[] {
   let next = 0
