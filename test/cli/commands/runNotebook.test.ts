@@ -62,7 +62,7 @@ test.each([
   ['a trial that gave up', fence('ts id=a', UNDECIDED), 'gaveUp'],
   ['a failed expect in a trial', fence('ts id=a', trial('deliver all; expect Small')), 'expect Small'],
   ['a recorded verdict that differs', search('\n----\nSmall  held in all 3 states'), '----'],
-  ['a recorded value that differs', fence('ts id=a', '6 * 7\n----\n41'), '----'],
+  ['a recorded value that differs', fence('ts id=a', '6 * 7\n---- 2.0\n41'), '----'],
   ["a cell that doesn't run", `<details><summary>More</summary>\n${search()}</details>`, 'note.md: '],
 ])('%s fails only with --fail-on-warning', (_, cell, named) => {
   const text = DESIGN + search() + cell
