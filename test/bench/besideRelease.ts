@@ -58,7 +58,7 @@ export function releaseRoot(): string {
   if (existsSync(join(root, '.build', 'cli.cjs'))) return root
   rmSync(root, { recursive: true, force: true })
   mkdirSync(root, { recursive: true })
-  const archive = execFileSync('git', ['archive', ...PARTS], {
+  const archive = execFileSync('git', ['archive', BASELINE, ...PARTS], {
     cwd: packageRoot(),
     maxBuffer: 1 << 28,
   })
