@@ -1,6 +1,6 @@
 /** Compares this checkout with the last release, which it extracts from Git and builds once, in `.bench/`. */
-import { execFileSync } from 'node:child_process'
-import { existsSync, mkdirSync, rmSync, symlinkSync } from 'node:fs'
+import { execFileSync, execSync } from 'node:child_process'
+import { existsSync, mkdirSync, rmSync } from 'node:fs'
 import { join } from 'node:path'
 import process from 'node:process'
 import { packageRoot } from '../../src/host/files/packageRoot.ts'
@@ -51,7 +51,7 @@ export async function besideRelease(
   }
 }
 
-/** Returns the folder of the built release. It shares this checkout's `node_modules`. */
+/** Returns the folder of the built release. It has the libraries that it was released with. */
 export function releaseRoot(): string {
   const root = join(packageRoot(), '.bench', BASELINE)
   // The build writes the program last.
@@ -63,7 +63,7 @@ export function releaseRoot(): string {
     maxBuffer: 1 << 28,
   })
   execFileSync('tar', ['-x', '-f', '-', '-C', root], { input: archive })
-  symlinkSync(join(packageRoot(), 'node_modules'), join(root, 'node_modules'), 'junction')
+  execSync('npm ci --ignore-scripts', { cwd: root })
   execFileSync(process.execPath, [join(root, 'cli', 'build', 'build.mjs')], { cwd: root })
   return root
 }
