@@ -56,8 +56,8 @@ function unrecordedProblems({ id, file, parts }: Lesson): LessonIssue[] {
   })
 }
 
-/** Matches what `new lesson` leaves for the author to write, and what it left before it marked that with TODO. */
-const PLACEHOLDER = /(?<!\/\/ )\bTODO: |:: Explain why this is wrong\.$/
+/** Matches what `new lesson` leaves for the author to write. */
+const PLACEHOLDER = /(?<!\/\/ )\bTODO: /
 
 function placeholderAdvice({ file }: Lesson, source: string): LessonIssue[] {
   const [own] = splitSource(source)
