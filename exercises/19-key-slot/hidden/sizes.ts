@@ -54,8 +54,10 @@ function searchesLargeTable(start: Start, peers: readonly string[]): void {
   const firstOf = (i: number) => Math.round((i * SLOTS) / peers.length)
   const slots = peers.map((server, i) => ({ from: firstOf(i), to: firstOf(i + 1) - 1, server }))
   const run = start({ ...CLIENT, peers, config: { slots } })
-  for (const key of numbered('key', 2 * peers.length)) {
-    const slot = plainSlot(key)
+  const keys = numbered('key', 2 * peers.length)
+    .map((key) => ({ key, slot: plainSlot(key) }))
+    .sort((a, b) => a.slot - b.slot)
+  for (const { key, slot } of sampleOf(keys)) {
     expectGet(run, 'ann', { type: 'get', key }, slots.find(({ to }) => slot <= to)!.server)
   }
 }

@@ -24,10 +24,14 @@ const SERVERS = ['s1', 's2', 's3']
 const BACKUP = { self: 's2', peers: ['s1', 's3', 'views'], config: { servers: SERVERS, timeoutMs: 300 } }
 /** The time within which a primary sends its log. */
 const RESEND_MS = 200
+/** The most new entries in one message, because a right answer may store the whole log once for each of them. */
+const MAX_NEW_ENTRIES = 100
 
 /** The backup stores a log in view `number`, restarts, is promoted, and serves a retry of the oldest write and a read. */
 function failsOver(run: LargeRun, number: number, log: readonly Entry[]): void {
   const replicate = { type: 'replicate', view: { number, primary: 's1', backup: 's2' }, log }
+  for (let length = MAX_NEW_ENTRIES; length < log.length; length += MAX_NEW_ENTRIES)
+    run.receive('s1', { ...replicate, log: log.slice(0, length) })
   run.receive('s1', replicate).expect({ type: 'ack', number, length: log.length }, rules.ack)
   run.restart().wait(100).expect({ type: 'heartbeat', synced: number }, rules.synced)
   const view = { number: number + 1, primary: 's2', backup: 's3' }

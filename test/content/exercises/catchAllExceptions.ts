@@ -30,7 +30,8 @@ export const EXCEPTIONS: { readonly [reason: string]: string } = {
     percolator/compares-as-text oral-messages/majority-of-three-levels oral-messages/caps-its-rounds
     cache-leases/ambiguous-token percolator/waits-two-seconds-at-most primary-backup/clears-a-long-log
     primary-backup/heartbeats-by-timeout primary-backup/remembers-recent-requests primary-backup/bounded-queue
-    primary-backup/gives-up-resending signed-messages/checks-three-signatures`,
+    primary-backup/gives-up-resending signed-messages/checks-three-signatures
+    percolator/reads-at-a-32-bit-timestamp raft-membership/reads-128-configurations`,
   'The bug shows only after a long silence or a long load, which is tested for all rules at once.': `
     or-set/slows-down-when-idle fencing-token/fence-expires two-phase-commit/decisions-expire
     xa-recovery/abandons-after-a-day outbox/rows-expire tcc/cancel-record-expires saga/resumes-only-recent-sagas
