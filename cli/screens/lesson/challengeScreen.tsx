@@ -1,13 +1,13 @@
 /** Opens a lesson's challenge as a puzzle, and saves the learner's moves in the notebook. */
 import type { ReactElement } from 'react'
 import { t } from '../../../src/core/base/text/language.ts'
-import { findCommand } from '../../../src/core/scenario/session.ts'
 import { lessonNumber } from '../../../src/lessons/format/course/currentCourse.ts'
 import type { ChallengeCell } from '../../../src/lessons/format/lesson.ts'
 import { hintsOf } from '../../../src/lessons/run/challengeHints.ts'
 import { challengeJudge, challengePuzzle } from '../../../src/lessons/run/puzzle/challengePuzzle.ts'
 import { openPuzzle } from '../../../src/lessons/run/puzzle/openPuzzle.ts'
 import type { PuzzlePosition } from '../../../src/lessons/run/puzzle/puzzle.ts'
+import { listSavedMoves } from '../../../src/migrations/challenges/savedMoves.ts'
 import { newSession } from '../../course/kernels/newSession.ts'
 import { PuzzleScreen } from '../PuzzleScreen.tsx'
 import type { DocumentModel } from './documentModel.ts'
@@ -26,12 +26,7 @@ export function challengeScreen(model: Notes, cell: ChallengeCell, types: boolea
     else model.setMoves(cell.id, position.moves, position)
     return { ...position, isRevealed: isSolution || model.isRevealed(cell.id) }
   }
-  // The saved lines may include mistyped ones, searches and TypeScript.
-  const saved = model.typed(cell.id).flatMap(({ line, problem }) => {
-    const command = findCommand(session.commands, line.trim().split(/\s/)[0]!)
-    const changes = command !== undefined && ['changes', 'simulates'].includes(command.effect ?? 'changes')
-    return problem === null && changes ? [line] : []
-  })
+  const saved = listSavedMoves(model.typed(cell.id), session)
   return (
     <PuzzleScreen
       where={[`${lessonNumber(model.lesson)} ${model.lesson.title}`, t('Challenge')]}

@@ -13,7 +13,7 @@ export interface IncidentWork {
   readonly cited: Alibis
   /** The alibis that the accusation judges. They never change after it. */
   readonly noted?: Alibis | undefined
-  /** The suspect of the night's one accusation. Earlier releases judged each alibi at once, and have none. */
+  /** The suspect of the night's one accusation, once it has been made. */
   readonly accused?: string | undefined
   readonly misses: number
   readonly hints: { readonly [suspect: string]: number }

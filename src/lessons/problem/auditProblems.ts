@@ -1,11 +1,11 @@
 /** Checks the recorded versions of a lesson's problems against their protocols, or records them. */
 import { catchError } from '../../core/base/errors.ts'
 import { englishList } from '../../core/base/text/text.ts'
+import { withoutChangeMarks } from '../../core/base/views/changeMarks.ts'
 import { viewText } from '../../core/draw/text.ts'
 import type { SessionInput } from '../../core/scenario/session.ts'
 import { CellProblem } from '../format/cellProblem.ts'
 import type { Lesson } from '../format/lesson.ts'
-import { withoutChangeMarks } from '../format/problem/changeMarks.ts'
 import type { Family, Version } from '../format/problem/family.ts'
 import { familiesOf } from '../format/problem/versionCells.ts'
 import {
@@ -92,7 +92,7 @@ function recordFamily(
   const kept = old?.setup === identity.setup ? old.versions.map(({ seed }) => seed) : []
   if (old?.script === identity.script && isBalanced(old.versions)) {
     const replayed = solveSeeds(family, kept, input)
-    // Earlier releases recorded versions that differ only in their change marks, and those stay valid.
+    // Versions that already look the same get advice, because drawing others would change the students' problems.
     const isDistinct =
       new Set(replayed.map(({ solver }) => solver.text)).size >= byPicture(old.versions).length
     if (isDistinct && keysText(replayed) === keysText(old.versions))

@@ -40,7 +40,7 @@ const HUES = new Map<string, Hue>([
 /** The limit on boxes, arrows and bars together, which keeps the layout fast. */
 const MAX_PARTS = 80
 
-/** Returns null for any other code block. Without an id and a caption, a block is code, as in earlier releases. */
+/** Returns null for any other code block. Without an id and a caption, a block is code. */
 export function parseDrawing({ lang = '', text }: Fence): DeclaredDrawing | null {
   const [, kind, id] = /^(flow|lanes)\s(?:.*\s)?id=(\S+)/.exec(lang) ?? []
   if (id === undefined || !/^# Figure:/m.test(text)) return null

@@ -9,7 +9,7 @@ const SETTINGS = ['id', 'shown', 'draws', 'seeds', 'review', 'replaced', 'workin
 
 export const GOAL = /^(?:can|does|judge) /
 
-/** Any other `problem` block is displayed as text, as in earlier releases. */
+/** Any other `problem` block is displayed as text. */
 export function isFamily(lang: string, text: string): boolean {
   return (
     /^problem\s(?:.*\s)?id=/.test(lang) && /^----\s*$/m.test(text) && /^(?:cluster |history$)/m.test(text)

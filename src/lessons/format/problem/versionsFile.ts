@@ -5,7 +5,7 @@ import { hashText } from '../../../core/base/random.ts'
 import type { LocalizableText } from '../../../core/base/text/localizableText.ts'
 import { isValidView } from '../../../core/base/views/validateView.ts'
 import type { View } from '../../../core/base/views/view.ts'
-import { withoutChangeMarks } from './changeMarks.ts'
+import { currentPicture } from '../../../migrations/problems/currentPicture.ts'
 import { type Family, KEYS, type ScriptRow, type Version } from './family.ts'
 
 export interface RecordedFamily {
@@ -26,8 +26,7 @@ const VERSION = v.object({
   seed: v.number(),
   key: KEY,
   mistaken: v.array(KEY),
-  // Earlier releases recorded the marks.
-  picture: v.pipe(VIEW, v.transform(withoutChangeMarks)),
+  picture: v.pipe(VIEW, v.transform(currentPicture)),
   witness: v.nullable(VIEW),
   working: v.optional(v.pipe(v.array(LOCALIZABLE_TEXT), v.length(2))),
 })

@@ -1,5 +1,5 @@
 /** Removes from a problem's picture how `show state` marks the latest step, which is no part of the state. */
-import type { TableCell, View } from '../../../core/base/views/view.ts'
+import type { TableCell, View } from './view.ts'
 
 const MARKS = [' ', '+', '~', '-']
 
