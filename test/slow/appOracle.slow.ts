@@ -3,6 +3,7 @@
 import { expect, test } from 'vitest'
 import { type Comparison, compareOutcomes, isDisagreement } from '../core/app/oracle/compareOutcomes.ts'
 import { compareTimerOrders } from '../core/app/oracle/timerRaces.ts'
+import { findHiddenViolations } from '../core/app/oracle/unrelatedCode.ts'
 import { chooseSeeds } from './seeds.ts'
 
 test('the checker agrees with brute force', { timeout: 3_600_000 }, async () => {
@@ -25,4 +26,11 @@ test('the checker finds every order of timers, and no other', { timeout: 3_600_0
   console.log(`${races.length} races; the search gave up on these seeds: ${unfinished.join(', ') || 'none'}`)
   expect(races.filter(isDisagreement)).toEqual([])
   expect(unfinished.length).toBeLessThanOrEqual(Math.ceil(races.length / 100))
+})
+
+test('unrelated code hides no violation', { timeout: 3_600_000 }, async () => {
+  const hidden = []
+  for (const seed of chooseSeeds(2000).filter((_, i) => i % 10 === 0))
+    hidden.push(...(await findHiddenViolations(seed)))
+  expect(hidden).toEqual([])
 })

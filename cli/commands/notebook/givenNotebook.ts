@@ -84,10 +84,17 @@ export function exitForCells(io: Io, lesson: Lesson, cells: readonly CellState[]
     : EXIT.usage
 }
 
+/** A test can't pass if it has skipped a cell, which might have failed. */
+export function exitForSkippedCells({ notebook }: Lesson): number {
+  return notebook?.skipped?.hasCell ? EXIT.gaveUp : EXIT.good
+}
+
 /** Returns a warning for the blocks that are malformed or skipped, and for the properties that no cell checks. */
 export function listOmissions(lesson: Lesson): string[] {
   const { problems = [], skipped = null } = lesson.notebook ?? {}
-  const notes = [skipped, uncheckedProperties(lesson, protocols)].filter((note) => note !== null)
+  const notes = [skipped?.text ?? null, uncheckedProperties(lesson, protocols)].filter(
+    (note) => note !== null,
+  )
   return [
     ...problems.map(({ line, reason }) => `${lesson.file}:${line}: ${reason}`),
     ...notes.map((note) => `${lesson.file}: ${note}`),

@@ -12,7 +12,13 @@ import { combineExitCodes, EXIT, type Io } from '../command.ts'
 import { failOnWarning } from '../options/failOnWarning.ts'
 import { ProgressMeter } from '../run/progressMeter.ts'
 import { watchSearches } from '../run/watchSearches.ts'
-import { exitForCells, listOmissions, requireNotebook, requireProtocols } from './givenNotebook.ts'
+import {
+  exitForCells,
+  exitForSkippedCells,
+  listOmissions,
+  requireNotebook,
+  requireProtocols,
+} from './givenNotebook.ts'
 
 const OUTCOMES: { readonly [outcome in TestResult['outcome']]: { mark: string; tone: Tone; code: number } } =
   {
@@ -48,7 +54,11 @@ export async function testNotebook(io: Io, file: string, failsOnWarning: boolean
   const verdicts = typed.flatMap(({ checks = [] }) => checks.map(({ verdict }) => verdict))
   if (verdicts.length > 0) (await import('../run/appReport.ts')).suggestRealServers(io, verdicts)
   const plain = typed.filter(({ cell }) => !isAppCell(cell))
-  const codes = [...results.map(({ outcome }) => OUTCOMES[outcome].code), exitForCells(io, notebook, plain)]
+  const codes = [
+    ...results.map(({ outcome }) => OUTCOMES[outcome].code),
+    exitForCells(io, notebook, plain),
+    exitForSkippedCells(notebook),
+  ]
   const hasWarned = results.some(({ warnings }) => warnings.length > 0) || listOmissions(notebook).length > 0
   if (failsOnWarning && hasWarned) codes.push(failOnWarning(io))
   const code = combineExitCodes(codes)

@@ -15,7 +15,12 @@ import type { CheckSource } from '../../../src/systems/app/file/compileForNode.t
 import { RealRunner } from '../../../src/systems/app/file/realRunner.ts'
 import { limitMainThread } from '../../course/protocols/protocolBuilds.ts'
 import { combineExitCodes, EXIT, type Io } from '../command.ts'
-import { exitForCells, listOmissions, requireNotebook } from '../notebook/givenNotebook.ts'
+import {
+  exitForCells,
+  exitForSkippedCells,
+  listOmissions,
+  requireNotebook,
+} from '../notebook/givenNotebook.ts'
 import { failOnWarning } from '../options/failOnWarning.ts'
 import { concludeChecks, type Reported, type RunOptions, requireSelection, showViews } from './appReport.ts'
 import { ProgressMeter } from './progressMeter.ts'
@@ -39,6 +44,7 @@ export async function runRealNotebook(io: Io, file: string, options: RunOptions)
   }))
   const codes = [await runSources(io, file, sources, options), exitForCells(io, notebook, [])]
   if (codes[0] === EXIT.interrupted) return EXIT.interrupted
+  codes.push(exitForSkippedCells(notebook))
   if (options.failsOnWarning && listOmissions(notebook).length > 0) codes.push(failOnWarning(io))
   return combineExitCodes(codes)
 }

@@ -111,9 +111,10 @@ export type Slip = {
 
 /**
  * Why a search gave up. `states`, `memory` and `depth` name the limit that it reached, `threw` means that a handler
- * threw, and `undecided` that the budgets were too small to decide the property.
+ * threw, `undecided` that the budgets were too small to decide the property, and `gap` that the search has finished, but
+ * ran the code differently than JavaScript would.
  */
-export type GiveUpReason = 'states' | 'memory' | 'depth' | 'interrupted' | 'threw' | 'undecided'
+export type GiveUpReason = 'states' | 'memory' | 'depth' | 'interrupted' | 'threw' | 'undecided' | 'gap'
 
 /** Describes a bound, for example `all 288 states up to depth 11; 1 crash`. */
 export function boundText(bound: Bound): string {

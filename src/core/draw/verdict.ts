@@ -46,6 +46,7 @@ export function verdictView(verdict: Verdict<Choice>, stage: Stage): VerdictView
       return view(sentence`held in ${boundSentence(verdict.bound)}`, null)
     case 'gaveUp': {
       const { growing } = verdict
+      if (verdict.reason === 'gap') return view(sentence`has no verdict`, prose(verdict.budget))
       const limit = sentence`gave up: ${prose(verdict.budget)}`
       return view(
         growing === undefined ? limit : sentence`${limit}; ${data(growing)} keeps growing`,

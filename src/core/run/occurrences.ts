@@ -12,13 +12,18 @@ import { Interner } from './intern.ts'
 export function tracksOccurrences({ protocol, properties }: Model): boolean {
   return (
     protocol.strict === true ||
-    protocol.inNotebook === true ||
+    protocol.isOwn === true ||
     properties.some(({ readState }) => readState !== undefined)
   )
 }
 
 export function occurrencesIn(verdicts: readonly Verdict[]): readonly Occurrence[] {
   return verdicts.flatMap((verdict) => (verdict.kind === 'held' && verdict.occurred) || [])
+}
+
+/** Tells whether a search that passed has left a timer unfired for lack of timeouts. */
+export function hasSpentTimeouts(verdicts: readonly Verdict[]): boolean {
+  return occurrencesIn(verdicts).some(({ kind }) => kind === 'outOfTimeouts')
 }
 
 /** Returns the slips that a design has made on this thread. */

@@ -1,5 +1,6 @@
 /** Words what a pass of a strict protocol, or of a property over states, doesn't show. */
 
+import type { DesignDoubt } from '../base/doubts.ts'
 import { data, type LocalizableText, listed, sentence } from '../base/text/localizableText.ts'
 import type { Bound, Occurrence, Verdict } from '../base/verdict.ts'
 import { handlersOf } from '../node/step.ts'
@@ -8,13 +9,19 @@ import type { Model } from '../world/model.ts'
 import type { AnyProperty } from '../world/property.ts'
 import { Occurrences, occurrencesIn } from './occurrences.ts'
 
-/** A note is a warning, which the user can remove by improving their file, unless it states an assumption. */
-export interface Note extends LocalizableText {
-  readonly isAssumption?: true
-}
+/** A note casts a doubt of some `kind`, unless it states an assumption. */
+export type Note = LocalizableText &
+  (
+    | { readonly kind: DesignDoubt; readonly isAssumption?: undefined }
+    | { readonly kind?: undefined; readonly isAssumption: true }
+  )
 
 export function markAssumption(note: LocalizableText): Note {
-  return { ...note, isAssumption: true }
+  return { ...note, kind: undefined, isAssumption: true }
+}
+
+export function markDoubts(kind: DesignDoubt, ...notes: readonly LocalizableText[]): Note[] {
+  return notes.map((note) => ({ ...note, kind, isAssumption: undefined }))
 }
 
 /** `earlier` is the trace that led to the state in which the search or the runs started. */
@@ -34,12 +41,15 @@ export function passNotes(
   // Nobody expects a single run to reach every handler.
   const coversHandlers = model.protocol.strict === true && bound.runs !== 1
   return [
-    ...(coversHandlers ? handlerNotes(model, occurred) : []),
+    ...(coversHandlers ? markDoubts('dead-code', ...handlerNotes(model, occurred)) : []),
     ...propertyNotes(held, occurred, bound.driver),
   ]
 }
 
-function handlerNotes({ cluster: { names, roleOf }, nodes }: Model, occurred: readonly Occurrence[]): Note[] {
+function handlerNotes(
+  { cluster: { names, roleOf }, nodes }: Model,
+  occurred: readonly Occurrence[],
+): LocalizableText[] {
   const calls = occurred.filter((one) => one.kind === 'ran')
   const events = calls.filter(({ handler }) => handler !== 'start')
   const hasRun = (role: string, path: string): boolean =>
@@ -59,7 +69,7 @@ function handlerNotes({ cluster: { names, roleOf }, nodes }: Model, occurred: re
       occurred.some((one) => one.kind === 'wrote' && one.node === name) &&
       !calls.some(({ node, handler }) => node === name && handler === 'start'),
   )
-  const notes: Note[] = []
+  const notes: LocalizableText[] = []
   if (unused.length > 0)
     notes.push(sentence`these handlers never ran, so they are untested: ${listed([...new Set(unused)])}`)
   if (idle.length > 0)
@@ -96,9 +106,14 @@ function readingNotes(name: string, occurred: readonly Occurrence[]): Note[] {
         sentence`${data(name)} was skipped while a node that it reads was down: ${listed(down)}`,
       ),
     )
-  if (has('read') && !has('changed')) notes.push(unchangedNote(name))
+  if (has('read') && !has('changed')) notes.push(...markDoubts('weak-invariant', unchangedNote(name)))
   if (!has('read') && down.length === 0)
-    notes.push(sentence`${data(name)} reads no field of any node, so it tests nothing`)
+    notes.push(
+      ...markDoubts(
+        'weak-invariant',
+        sentence`${data(name)} reads no field of any node, so it tests nothing`,
+      ),
+    )
   return notes
 }
 

@@ -1,13 +1,14 @@
 /** Words the reasons why a verdict on a design may not carry over to the system that it models. */
 
-import { data, sentence } from '../base/text/localizableText.ts'
+import type { DesignGap } from '../base/doubts.ts'
+import { data, type LocalizableText, sentence } from '../base/text/localizableText.ts'
 import type { Slip, Verdict } from '../base/verdict.ts'
-import { listSlips, occurrencesIn } from '../run/occurrences.ts'
-import { markAssumption, type Note } from '../run/passNotes.ts'
+import { hasSpentTimeouts, listSlips, occurrencesIn } from '../run/occurrences.ts'
+import { markAssumption, markDoubts, type Note } from '../run/passNotes.ts'
 import type { Model } from '../world/model.ts'
 import type { Run } from './session.ts'
 
-const SLIP_NOTES: { readonly [kind in Slip['kind']]: (name: string) => Note } = {
+const SLIP_NOTES: { readonly [kind in Slip['kind']]: (name: string) => LocalizableText } = {
   mutated: (name) =>
     sentence`the variable "${data(name)}" changed outside any node's state, so it leaks between schedules and the verdict may be wrong; move it into a node's state`,
   weak: (name) =>
@@ -24,6 +25,16 @@ const SLIP_NOTES: { readonly [kind in Slip['kind']]: (name: string) => Note } = 
     sentence`${data(name)} contains undefined, which is dropped between handlers, so the verdict may be wrong; use null`,
 }
 
+const SLIP_GAPS: { readonly [kind in Slip['kind']]: DesignGap } = {
+  mutated: 'variable',
+  weak: 'variable',
+  iterator: 'variable',
+  orderDependent: 'key-order',
+  shared: 'shared-object',
+  unusual: 'plain-data',
+  undefined: 'plain-data',
+}
+
 /** These slips can cause a false counterexample as well as a false pass. */
 export function describeSlips(model: Model, verdicts: readonly Verdict[] = []): Note[] {
   const { slips } = model.protocol
@@ -34,13 +45,17 @@ export function describeSlips(model: Model, verdicts: readonly Verdict[] = []): 
   const hasLeak = occurred.some(({ kind }) => kind === 'mutated' || kind === 'iterator')
   const notes = occurred
     .filter(({ kind }) => !(hasLeak && kind === 'orderDependent'))
-    .flatMap((one) => ('name' in one ? SLIP_NOTES[one.kind](one.name) : []))
+    .flatMap((one) =>
+      'name' in one ? describeGap(model, SLIP_GAPS[one.kind], SLIP_NOTES[one.kind](one.name)) : [],
+    )
   return [
     // The order in which threads find them varies.
     ...notes.sort((a, b) => (a.text < b.text ? -1 : 1)),
-    ...slips.repeatedKeys.map(
-      ({ key, place }) =>
+    ...slips.repeatedKeys.flatMap(({ key, place }) =>
+      markDoubts(
+        'repeated-key',
         sentence`the key "${data(key)}" is repeated at ${data(place)}, so its earlier value is ignored`,
+      ),
     ),
   ]
 }
@@ -53,7 +68,11 @@ export function describeOmissions({ model, worlds }: Run, verdicts: readonly Ver
   const notes: Note[] = []
   if (worlds[0]!.hasOpenPicks && !worlds.at(-1)!.hasOpenPicks)
     notes.push(
-      sentence`the earlier steps fixed the options of ctx.pick in start; to try every option, send only requests before this command`,
+      ...describeGap(
+        model,
+        'start-picks',
+        sentence`the earlier steps fixed the options of ctx.pick in start; to try every option, send only requests before this command`,
+      ),
     )
   if (hasRestarted && hasRequests)
     notes.push(
@@ -64,16 +83,15 @@ export function describeOmissions({ model, worlds }: Run, verdicts: readonly Ver
   return notes
 }
 
-/** `isChosen` says whether the user has set the `budget`. */
-export function describeSpentTimeouts(
-  verdicts: readonly Verdict[],
-  budget: number,
-  isChosen: boolean,
-): Note[] {
-  if (!occurrencesIn(verdicts).some(({ kind }) => kind === 'outOfTimeouts')) return []
-  return isChosen
+export function describeSpentTimeouts(verdicts: readonly Verdict[], budget: number): Note[] {
+  return hasSpentTimeouts(verdicts)
     ? [markAssumption(sentence`the search stopped at timeouts=${budget} with a timer still set`)]
-    : [
-        sentence`the search stopped at the default timeouts=${budget} with a timer still set; raise that budget, or state it to accept the limit`,
-      ]
+    : []
+}
+
+/** A gap that the protocol accepts is an assumption. */
+function describeGap({ protocol }: Model, gap: DesignGap, text: LocalizableText): Note[] {
+  return protocol.accept?.includes(gap)
+    ? [markAssumption(sentence`accepted: ${text}`)]
+    : markDoubts(gap, text)
 }

@@ -24,17 +24,25 @@ const WITHOUT: { readonly [kind in FaultKind]: () => LocalizableText } = {
 }
 
 /**
- * Returns the declaration for the model's nodes and parameters, or else the first. If several fit, the one that changes
- * the most parameters wins, because the default configuration names none and so fits all. Null if there is no `tolerates`.
+ * Returns the declarations for the model's nodes and parameters, or else the first. Of those that fit, only the ones that
+ * change the most parameters count, because the default configuration names none and so fits all.
  */
-export function findTolerance(model: Model): Tolerance | null {
+export function listTolerances(model: Model): Tolerance[] {
   const { tolerates, params: defaults } = model.protocol
-  if (tolerates === undefined) return null
+  if (tolerates === undefined) return []
   const countChanges = ({ params = {} }: Tolerance): number =>
     Object.entries(params).filter(([name, value]) => !sameCanonical(value, defaults?.[name]?.default ?? null))
       .length
-  const [closest] = listFitting(model).sort((a, b) => countChanges(b) - countChanges(a))
-  return closest ?? tolerates[0] ?? { faults: [] }
+  const fitting = listFitting(model)
+  const most = Math.max(...fitting.map(countChanges))
+  return fitting.length > 0
+    ? fitting.filter((one) => countChanges(one) === most)
+    : [tolerates[0] ?? { faults: [] }]
+}
+
+/** Returns the first of `listTolerances`, or null if there is no `tolerates`. */
+export function findTolerance(model: Model): Tolerance | null {
+  return listTolerances(model)[0] ?? null
 }
 
 /**
@@ -97,7 +105,7 @@ export function explainViolations(
   options: FuzzOptions,
   violated: readonly string[],
 ): Note[] {
-  const notes = describeExceptions(model, tolerance, violated)
+  const notes: LocalizableText[] = describeExceptions(model, tolerance, violated)
   const assumptions = notes.length < violated.length ? listBrokenAssumptions(model, tolerance, options) : []
   if (assumptions.length > 0)
     notes.push(

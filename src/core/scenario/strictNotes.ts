@@ -1,11 +1,11 @@
 /** Words the warnings that only strict protocols and properties over states get from the commands that judge. */
 
 import { sameCanonical } from '../base/canonical.ts'
-import { data, type LocalizableText, prose, sentence } from '../base/text/localizableText.ts'
+import { data, prose, sentence } from '../base/text/localizableText.ts'
 import type { Verdict } from '../base/verdict.ts'
 import { NO_THROW } from '../run/judgeRun.ts'
 import { Occurrences } from '../run/occurrences.ts'
-import { passNotes, propertyNotes } from '../run/passNotes.ts'
+import { markDoubts, type Note, passNotes, propertyNotes } from '../run/passNotes.ts'
 import { replay } from '../run/replay.ts'
 import type { Budgets } from '../world/budgets.ts'
 import type { Choice } from '../world/choice.ts'
@@ -16,7 +16,7 @@ import type { RunVerdict } from './judgeSoFar.ts'
 import type { Run } from './session.ts'
 
 /** Returns the notes on the passes of a search, or of random runs, that began at the end of `run`. */
-export function notesOfPasses(run: Run, verdicts: readonly Verdict[]): LocalizableText[] {
+export function notesOfPasses(run: Run, verdicts: readonly Verdict[]): Note[] {
   const { model, moments } = run
   const earlier = model.protocol.strict ? moments.map(({ choice }) => choice) : []
   return [
@@ -28,7 +28,7 @@ export function notesOfPasses(run: Run, verdicts: readonly Verdict[]): Localizab
 }
 
 /** Returns the notes on the properties that hold in the run so far. */
-export function notesOfChecks(run: Run, verdicts: readonly RunVerdict[]): LocalizableText[] {
+export function notesOfChecks(run: Run, verdicts: readonly RunVerdict[]): Note[] {
   const { model, worlds } = run
   const held = model.properties.filter(
     ({ name, readState }) =>
@@ -42,14 +42,22 @@ export function notesOfChecks(run: Run, verdicts: readonly RunVerdict[]): Locali
 }
 
 /** A handler that throws changes nothing, so the properties hold afterward. */
-function earlierError({ model, moments }: Run): LocalizableText[] {
+function earlierError({ model, moments }: Run): Note[] {
   const at = model.protocol.strict ? moments.findIndex(({ threw }) => threw !== null) : -1
-  return at < 0 ? [] : [sentence`step ${at + 1} had no effect, because ${prose(moments[at]!.threw!.message)}`]
+  return at < 0
+    ? []
+    : markDoubts(
+        'thrown',
+        sentence`step ${at + 1} had no effect, because ${prose(moments[at]!.threw!.message)}`,
+      )
 }
 
-export function notesOfBudgets({ mayCrash, crashes, processCrashes, pauses }: Budgets): LocalizableText[] {
+export function notesOfBudgets({ mayCrash, crashes, processCrashes, pauses }: Budgets): Note[] {
   if (mayCrash === undefined || crashes + processCrashes + pauses > 0) return []
-  return [sentence`no node crashed, because may-crash= only limits a budget; add crashes=1`]
+  return markDoubts(
+    'idle-option',
+    sentence`no node crashed, because may-crash= only limits a budget; add crashes=1`,
+  )
 }
 
 /**
@@ -61,14 +69,16 @@ export function notesOfRestarts(
   from: World,
   { property, trace }: { readonly property: string; readonly trace: readonly Choice[] },
   chosen: readonly string[] | undefined,
-): LocalizableText[] {
+): Note[] {
   if (!model.protocol.strict || chosen !== undefined || property === NO_THROW) return []
   const { worlds } = replay(model, from, trace)
   return model.cluster.names
     .filter((name) => forgetsState(worlds.map(({ nodes }) => nodes[name]!)))
-    .map(
-      (name) =>
+    .flatMap((name) =>
+      markDoubts(
+        'no-recovery',
         sentence`${data(name)} restarted with empty memory; if the real one has a disk, write its state to ctx.disk, or leave it out of may-crash=`,
+      ),
     )
 }
 

@@ -1,9 +1,10 @@
 /** Words the warnings about what a run or a search didn't test: messages without a handler, and time that never passed. */
 
 import { canonicalText } from '../base/canonical.ts'
-import { data, joined, type LocalizableText, sentence } from '../base/text/localizableText.ts'
+import { data, joined, sentence } from '../base/text/localizableText.ts'
 import { isBuiltInHandler } from '../node/trustedHandlers.ts'
 import type { Space } from '../run/explore/space.ts'
+import { markDoubts, type Note } from '../run/passNotes.ts'
 import { type Route, routeOf, unhandledRoutes } from '../run/unhandledMessages.ts'
 import type { Picked } from '../world/allOutcomes.ts'
 import { type Budgets, budgetsOf } from '../world/budgets.ts'
@@ -19,34 +20,37 @@ interface Steps {
 }
 
 /** Returns the field `untested` of a result, without repetitions, or no field if there are no notes. */
-export function untestedField(notes: readonly LocalizableText[]): {
-  readonly untested?: readonly LocalizableText[]
+export function untestedField(notes: readonly Note[]): {
+  readonly untested?: readonly Note[]
 } {
   const untested = [...new Map(notes.map((note) => [note.text, note])).values()]
   return untested.length === 0 ? {} : { untested }
 }
 
 /** Built-in nodes ignore some of each other's messages on purpose, so those get no note. */
-export function unhandledNotes(model: Model, routes: readonly Route[]): LocalizableText[] {
+export function unhandledNotes(model: Model, routes: readonly Route[]): Note[] {
   const isOwn = (name: string): boolean =>
     Object.hasOwn(model.nodes, name) && !isBuiltInHandler(model.nodes[name]!.start)
   const mistakes = unhandledRoutes(model, routes).filter(({ from, to }) => isOwn(from) || isOwn(to))
-  return mistakes.map(({ from, to, type }) => {
+  return mistakes.flatMap(({ from, to, type }) => {
     const meant = nearest(type, Object.keys(model.nodes[to]!.on))
     const note = sentence`${data(from)} sends "${data(type)}" to ${data(to)}, which has no handler for it`
-    return meant === null ? note : joined([note, sentence`did you mean "${data(meant)}"?`], '; ')
+    return markDoubts(
+      'dead-code',
+      meant === null ? note : joined([note, sentence`did you mean "${data(meant)}"?`], '; '),
+    )
   })
 }
 
 /** Covers the steps from the index `first` on, or the whole run with its first boot if that is null. */
-export function notesOfSteps({ model, worlds, moments }: Steps, first: number | null): LocalizableText[] {
+export function notesOfSteps({ model, worlds, moments }: Steps, first: number | null): Note[] {
   const booted = first === null ? worlds[0]!.wire : []
   const sent = moments.slice(first ?? 0).flatMap((step) => step.sent)
   return unhandledNotes(model, [...booted, ...sent].map(routeOf))
 }
 
 /** Says if the ticks of a search that passed end before a timer is due, or are too short for most leases. */
-export function notesOfTime(model: Model, { nodes }: Space, given: Partial<Budgets> = {}): LocalizableText[] {
+export function notesOfTime(model: Model, { nodes }: Space, given: Partial<Budgets> = {}): Note[] {
   const { ticks, tickMs, timeouts } = budgetsOf(model, given)
   if (ticks === 0) return []
   const spanMs = ticks * tickMs
@@ -55,12 +59,13 @@ export function notesOfTime(model: Model, { nodes }: Space, given: Partial<Budge
       sentence`the timer "${data(timer)}" never fired, because it takes ${ms} ms and the search covered only ${spanMs} ms; try ticks=${ticks} tick=${ms}ms`,
   )
   const isDefaultTick = given.tickMs === undefined && model.protocol.tickMs === undefined
-  if (notes.length > 0 || !nodes.readClock) return notes
+  if (notes.length > 0 || !nodes.readClock) return markDoubts('idle-option', ...notes)
   const isTooShort = isDefaultTick || (model.protocol.strict && !nodes.resultsOverTime().some(dependsOnTime))
   if (!isTooShort) return []
-  return [
+  return markDoubts(
+    'idle-option',
     sentence`a handler reads the clock, but the search covered only ${spanMs} ms; set tick= so that the ticks together outlast your longest lease or timeout`,
-  ]
+  )
 }
 
 /**

@@ -3,10 +3,10 @@
  * scenarios.
  */
 
-import { joined, type LocalizableText, type Marking, prose } from '../base/text/localizableText.ts'
+import { joined, type Marking, prose } from '../base/text/localizableText.ts'
 import type { Verdict } from '../base/verdict.ts'
 import { neverAtRestNotes } from '../run/neverAtRest.ts'
-import type { Note } from '../run/passNotes.ts'
+import { markDoubts, type Note } from '../run/passNotes.ts'
 import { untriedIn, untriedNotes } from '../run/untriedFaults.ts'
 import type { Word } from './problem.ts'
 import { setting } from './words.ts'
@@ -38,7 +38,7 @@ interface Noted {
   readonly marking?: Marking | undefined
   readonly warnings?: readonly Warning[]
   readonly found?: readonly Verdict[]
-  readonly untested?: readonly LocalizableText[]
+  readonly untested?: readonly Note[]
 }
 
 /**
@@ -62,13 +62,13 @@ export function withWarnings<T extends Noted>(result: T, grammar: Grammar, words
 }
 
 /** Adds a warning for each property that held without being judged, each untried fault, and all else that is untested. */
-export function withRestWarnings<T extends Noted>(result: T, ofSteps: readonly LocalizableText[]): T {
+export function withRestWarnings<T extends Noted>(result: T, ofSteps: readonly Note[]): T {
   const { found = [], untested = [] } = result
   const notes: Note[] = [
     ...ofSteps,
     ...untested,
-    ...neverAtRestNotes(found),
-    ...untriedNotes(found.flatMap(untriedIn)),
+    ...markDoubts('weak-invariant', ...neverAtRestNotes(found)),
+    ...markDoubts('idle-option', ...untriedNotes(found.flatMap(untriedIn))),
   ]
   if (notes.length === 0) return result
   const earlier = result.note === null ? [] : [{ text: result.note, marking: result.marking }]

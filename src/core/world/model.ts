@@ -3,6 +3,7 @@
  */
 
 import type { Json, Value } from '../base/canonical.ts'
+import type { DesignGap } from '../base/doubts.ts'
 import type { RandomStream } from '../base/random.ts'
 import type { Slip } from '../base/verdict.ts'
 import type { AnyNode, Body, StateView } from '../node/node.ts'
@@ -133,6 +134,8 @@ export interface ProtocolDefinition<Rules extends RuleSet<Rules> = AnyRules> {
    * that random runs don't apply, as for a protocol that is incorrect by design.
    */
   readonly tolerates?: readonly Tolerance[]
+  /** The gaps that may remain in a design, such as `['variable']`. A pass then lists them among its assumptions. */
+  readonly accept?: readonly DesignGap[]
   /**
    * Generates the client workload for a random run that lasts `forMs`. The default is a few requests with default
    * field values. The `rounds` strategy keeps only the order of each client's requests, and after an error reply it
@@ -204,6 +207,11 @@ export interface Protocol<_Rules = AnyRules> extends ProtocolDefinition {
   readonly rules: AnyRules
   /** Set if a notebook, or the file of `repl FILE`, defines it. Its name is then unique only within that file. */
   readonly inNotebook?: boolean
+  /**
+   * Set unless it is built in.
+   * @internal
+   */
+  readonly isOwn?: boolean
   /** Set along with `inNotebook`. */
   readonly slips?: DesignSlips
   assign: NonNullable<ProtocolDefinition['assign']>

@@ -40,7 +40,7 @@ export function makeStagePlayer(loadParser: () => Promise<ParseSql>): PlayStage 
       { ...limited, stage: scripted ? 'script' : 'search' },
       { maxBytes: MAX_APP_SEARCH_BYTES, ...(scripted && { mergeAfter: Infinity }) },
     )
-    const isCutShort = partial && verdict.kind === 'gaveUp' && verdict.race === null
+    const isCutShort = partial && verdict.kind === 'gaveUp' && verdict.race === null && !verdict.gaps
     if (verdict.kind !== 'held' && !isCutShort)
       return run.fail({
         ...(expected !== undefined && { expected }),
@@ -83,6 +83,12 @@ function describeFailure(
       return { verdict: 'failed', happened, property: invariant, ...quoted, ...shown }
     }
     case 'gaveUp':
+      if (verdict.gaps !== undefined)
+        return describeFailure(
+          { kind: 'error', isUnsupported: true, ...verdict.gaps[0]!, race: null },
+          rules,
+          app,
+        )
       if (verdict.race !== null)
         return {
           verdict: 'failed',

@@ -379,6 +379,7 @@ const DATA = [
   'params',
   'requests',
   'tolerates',
+  'accept',
   'wire',
   'refusals',
   'unchanged',

@@ -122,3 +122,7 @@ export const NAMES: readonly string[] = [
 
 /** The label for an answer's top-level code, which runs when the file is loaded. */
 export const OUTSIDE = 'the code outside any handler'
+
+export function throwUnavailable(name: string, advice: string): never {
+  throw new ReferenceError(`${name} is not available here: ${advice}`)
+}

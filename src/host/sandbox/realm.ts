@@ -4,7 +4,14 @@ import { grouped } from '../../core/base/text/localizableText.ts'
 import type { AnswerLog } from './answerLog.ts'
 import type { Execution } from './answerSource.ts'
 import { MAX_PARTS, ValueTooLarge } from './copyData.ts'
-import { EVAL_ADVICE, LANGUAGE, LOG_METHODS, RANDOM_ADVICE, UNAVAILABLE } from './globals.ts'
+import {
+  EVAL_ADVICE,
+  LANGUAGE,
+  LOG_METHODS,
+  RANDOM_ADVICE,
+  throwUnavailable,
+  UNAVAILABLE,
+} from './globals.ts'
 import { type LocateLine, RefusedCode, translateError } from './guestError.ts'
 import type { Limits } from './limits.ts'
 import { lockRealm } from './lockRealm.ts'
@@ -249,10 +256,6 @@ function unavailable(name: string, advice: string): unknown {
     construct: refuse,
     has: refuse,
   })
-}
-
-export function throwUnavailable(name: string, advice: string): never {
-  throw new ReferenceError(`${name} is not available here: ${advice}`)
 }
 
 function tameMath(): typeof Math {

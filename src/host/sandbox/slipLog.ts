@@ -11,7 +11,13 @@ export class SlipLog {
   /** The engine freezes a handler's inputs too, so a frozen object counts only if the design's `source` freezes any. */
   private readonly freezes: boolean
 
+  /** A field that is undefined reads the same once it has been dropped, unless the `source` lists or tests keys. */
+  private readonly seesKeys: boolean
+
   constructor(source: string) {
+    this.seesKeys = /\bin\b|\.\.\.|\b(?:keys|values|entries|hasOwn\w*|assign|ownKeys|has|size|length)\b/.test(
+      source,
+    )
     this.freezes = /\b(?:freeze|seal|preventExtensions)\(/.test(source)
   }
 
@@ -34,7 +40,7 @@ export class SlipLog {
   inspectState(state: object): void {
     const seen = new Set<object>()
     const inspect = (value: unknown, name: string): void => {
-      if (value === undefined) this.add('undefined', name)
+      if (value === undefined && this.seesKeys) this.add('undefined', name)
       if (Object.is(value, -0)) this.add('unusual', name)
       if (typeof value !== 'object' || value === null) return
       if (seen.has(value) || this.outside.has(value)) return this.add('shared', name)

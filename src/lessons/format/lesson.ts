@@ -36,7 +36,7 @@ export interface NotebookFacts {
   /** The parts that an error replaces, in order. */
   readonly problems: readonly PartProblem[]
   /** A sentence that names the blocks that look like cells but don't run, or null if there are none. */
-  readonly skipped: string | null
+  readonly skipped: SkippedFences | null
   /** The output below `----`, by the line of its cell. Only `run` compares it, so the cells themselves have none. */
   readonly recordings?: { readonly [line: number]: Pick<RunCell, 'expected' | 'release'> }
   /** The `data:` addresses that are too long to parse, by the short address that replaces each in the text. */
@@ -407,4 +407,11 @@ export function runsOfUnits<T extends { readonly unit: string }>(
 ): { readonly name: string; readonly items: readonly T[] }[] {
   const starts = [...items.keys()].filter((i) => items[i]!.unit !== items[i - 1]?.unit)
   return starts.map((from, i) => ({ name: items[from]!.unit, items: items.slice(from, starts[i + 1]) }))
+}
+
+export interface SkippedFences {
+  /** One sentence for the whole file. */
+  readonly text: string
+  /** Whether one of them can only be meant to run, as opposed to a listing of some TypeScript. */
+  readonly hasCell: boolean
 }

@@ -5,7 +5,7 @@ import { commaList } from '../../core/base/text/phrasing.ts'
 import { lexBlocks } from '../../core/draw/markdown/lexer.ts'
 import { placeTokens, rowAt } from '../../core/draw/markdown/placeTokens.ts'
 import { stripProse } from '../format/comments/lessonComments.ts'
-import type { Part } from '../format/lesson.ts'
+import type { Part, SkippedFences } from '../format/lesson.ts'
 import { definesProtocol } from './protocolBlocks.ts'
 
 const NESTED = phrase('is inside a list or a quotation, so move it to the margin')
@@ -16,14 +16,17 @@ const JAVASCRIPT = phrase('is marked as JavaScript, so write ts')
 
 const MAX_LINES = 5
 
-/** Returns one sentence for the whole file, or null if every such block runs. */
-export function skippedFences(parts: readonly Part[]): string | null {
+/** Returns null if every such block runs. */
+export function skippedFences(parts: readonly Part[]): SkippedFences | null {
   const skipped = stripProse(parts).flatMap((part) => {
     if (part.kind === 'cell' || (part.problem ?? part.protocol) !== undefined) return []
     if (!/```|~~~/.test(part.markdown)) return []
     return placeTokens(part.markdown, lexBlocks(part.markdown)).flatMap(({ token, parent, from }) => {
-      const reason = token.type === 'code' ? reasonFor(token.lang ?? '', token.text, parent !== null) : null
-      return reason === null ? [] : { reason, line: part.line + rowAt(part.markdown, from) }
+      if (token.type !== 'code') return []
+      const info = token.lang ?? ''
+      const reason = reasonFor(info, token.text, parent !== null)
+      const isCell = /^scenario\b|\bid=/i.test(info) || /\b(?:checkApp|defineProtocol)\(/.test(token.text)
+      return reason === null ? [] : { reason, isCell, line: part.line + rowAt(part.markdown, from) }
     })
   })
   if (skipped.length === 0) return null
@@ -44,7 +47,7 @@ export function skippedFences(parts: readonly Part[]): string | null {
     "{n} block looks like a cell, but doesn't run.",
     "{n} blocks look like cells, but don't run.",
   )
-  return [count, ...reasons].join(' ')
+  return { text: [count, ...reasons].join(' '), hasCell: skipped.some(({ isCell }) => isCell) }
 }
 
 function reasonFor(info: string, code: string, isNested: boolean): string | null {

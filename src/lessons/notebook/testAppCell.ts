@@ -1,5 +1,5 @@
 /** Judges the result of a `ts app` block as a test, with the lines of the notebook's file. */
-import { type AppResult, isExpected } from '../../core/base/app/appResult.ts'
+import { type AppResult, isExpected, type PlacedText } from '../../core/base/app/appResult.ts'
 import { say } from '../../core/base/text/language.ts'
 import { joined } from '../../core/base/text/localizableText.ts'
 import { describeVerdict } from '../../core/draw/race/resultView.ts'
@@ -30,20 +30,24 @@ function testCheck(notebook: Lesson, cell: TypeScriptCell, check: AppResult): Te
   const headline = say(joined([name, describeVerdict(check)], ': '))
   const result = { line: cell.line + (place?.line ?? 0), setting: '', says: [headline], warnings: [] }
   const outcome = isExpected(check) ? 'passed' : 'failed'
+  const locate = ({ text, place }: PlacedText): string =>
+    place === null ? say(text) : `${notebook.file}:${cell.line + place.line}: ${say(text)}`
   switch (verdict.kind) {
     case 'held':
       return {
         ...result,
         outcome,
-        warnings: verdict.warnings.map(({ text, place }) =>
-          place === null ? say(text) : `${notebook.file}:${cell.line + place.line}: ${say(text)}`,
-        ),
+        warnings: verdict.warnings.map(locate),
         assumptions: verdict.assumptions.length === 0 ? [] : [say(joined(verdict.assumptions, '; '))],
       }
     case 'violated':
       return { ...result, outcome }
     case 'gaveUp':
-      return { ...result, outcome: 'gaveUp', says: [headline, ...verdict.advice.map((text) => say(text))] }
+      return {
+        ...result,
+        outcome: 'gaveUp',
+        says: [headline, ...(verdict.gaps ?? []).map(locate), ...verdict.advice.map((text) => say(text))],
+      }
     case 'error': {
       const line = verdict.place === null ? result.line : cell.line + verdict.place.line
       return { ...result, outcome: 'invalid', line, says: [headline, say(verdict.text)] }

@@ -40,39 +40,11 @@ test.each([
 })
 
 test.each([
-  ['const ms = Math.random() * 100; await sleep(ms)', false],
-  ['await sleep(Math.min(Math.random() * 100, 50)); await sleep(10)', false],
-  [
-    'const backOff = (n) => Math.floor(n * Math.random()); await new Promise((r) => setTimeout(r, backOff(9)))',
-    false,
-  ],
-  ['const code = Math.floor(Math.random() * 100); await sleep(100); await redis.set("code", code)', true],
-  ['const code = Math.floor(Math.random() * 100); await sleep(Math.random() * 100)', true],
-  ['const ms = Math.random() * 100; await Promise.all([sleep(ms), redis.set("code", ms)])', true],
-  ['const isLucky = Math.random() < 0.5; await sleep(10)', true],
-  ['if (Math.random() < 1e-9) await redis.del("hits")', true],
-  ['sleep(1000); await redis.set("shard", Math.floor(Math.random() * 2))', true],
-])('Math.random() gets a warning unless it only sets a delay: %s', async (code, isWarned) => {
-  const [{ verdict }] = await checkText(`const redis = createRedis()
-    async function hit() {
-      ${code}
-      return redis.incr('hits')
-    }
-    checkApp('hits', { requests: { ann: hit, bob: hit }, atEnd: { Apart: ({ ann, bob }) => ann !== bob } })`)
-
-  expect(verdict.warnings.map(({ place, text }) => [place.line, text.text])).toEqual(
-    isWarned ? [[3, expect.stringContaining('Math.random')]] : [],
-  )
-})
-
-test.each([
-  [500, 0, 'violated', []],
-  [5000, 0, 'held', [4]],
-  [5000, 1, 'violated', []],
-])(
-  'a timeout of %i ms beside a TTL and %i pauses is tried, or gets a warning',
-  async (ms, pauses, kind, lines) => {
-    const [{ verdict }] = await checkText(`const redis = createRedis()
+  [500, 0],
+  [5000, 0],
+  [5000, 1],
+])('a timeout of %i ms fires beside an unrelated TTL, with %i pauses', async (ms, pauses) => {
+  const [result] = await checkText(`const redis = createRedis()
     async function read() {
       await redis.set('lock', '1', 'PX', 1000)
       return Promise.race([redis.get('a'), sleep(${ms}, 'late')])
@@ -83,9 +55,8 @@ test.each([
       faults: { pauses: ${pauses} },
     })`)
 
-    expect([verdict.kind, verdict.warnings?.map(({ place }) => place.line) ?? []]).toEqual([kind, lines])
-  },
-)
+  expect(summarize(result)).toBe('InTime')
+})
 
 test.each([
   ["await Promise.race([redis.get('a'), sleep(200)])", false],

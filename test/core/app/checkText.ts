@@ -31,3 +31,8 @@ export function summarize({ verdict }) {
   if (verdict.kind === 'error') return verdict.text.text
   return verdict.kind === 'violated' ? verdict.invariant : verdict.kind
 }
+
+/** Returns the gaps of a verdict, or else its warnings. */
+export function listDoubts({ verdict }) {
+  return verdict.gaps ?? verdict.warnings ?? []
+}

@@ -2,7 +2,7 @@
 // @module-tag full
 /** Tests that programs which misuse their clients fail or get a warning, and that ordinary ones get neither. */
 import { expect, test } from 'vitest'
-import { checkText, summarize } from './checkText.ts'
+import { checkText, listDoubts, summarize } from './checkText.ts'
 
 const PRELUDE = `
 import { Client, Pool } from 'pg'
@@ -31,12 +31,16 @@ const ACKNOWLEDGED =
 const ONE = "processes: 'one'"
 const TIMEOUT = 'faults: { timeouts: 1 }'
 
-/** The code defines `run`, which two requests call to add 1 each. Returns the verdict, or else the warnings. */
+/** The code defines `run`, which two requests call to add 1 each. Returns the verdict, or else its gaps or warnings. */
 async function judge(code, options = '', invariant = options.includes('faults') ? ACKNOWLEDGED : BOTH) {
   const [result] = await checkText(
     `${PRELUDE}\n${code}\ncheckApp('add', { requests: { ann: () => run(1), bob: () => run(2) }, atEnd: { ${invariant} }, ${options} })`,
   )
-  return result.verdict.warnings?.map(({ text }) => text.text).join('\n') || summarize(result)
+  return (
+    listDoubts(result)
+      .map(({ text }) => text.text)
+      .join('\n') || summarize(result)
+  )
 }
 
 const CONFIGURED_POOL = `
@@ -588,7 +592,7 @@ test.each([
     "a URL's options",
     "const pool = new Pool({ connectionString: 'postgres://db?options=-c%20x%3D1' }); const run = () => pool.query(ADD)",
     '',
-    /^options isn't simulated/,
+    /^SET x = 1 isn't simulated/,
   ],
   ["a query's types", 'const run = () => db.query({ text: ADD, types: {} })', '', /^types isn't simulated/],
   ["a result's fields", 'const run = async () => (await db.query(ADD)).fields', '', /^result.fields isn't/],
@@ -606,9 +610,9 @@ test.each([
   ],
   [
     'a valid option',
-    "const run = () => new Redis({ stringNumbers: true }).incr('n')",
+    "const run = () => new Redis({ name: 'primary' }).incr('n')",
     '',
-    /doesn't support the option "stringNumbers"/,
+    /doesn't support the option "name"/,
   ],
   [
     'a misspelled option',

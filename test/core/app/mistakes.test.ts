@@ -18,6 +18,7 @@ const check = (run, more = {}) => checkApp('mistake', { requests: { ann: run, bo
 `
 
 const VIOLATIONS = {
+  'a rare random branch': `check(async () => (Math.random() < 0.001 ? race() : 'lost'))`,
   'an async generator': `async function* pages() { yield await redis.get('n') }
     check(() => race(async () => { for await (const _ of pages()); }))`,
   'a heartbeat that a pause interrupts': `check(async () => {
@@ -101,7 +102,6 @@ const WARNINGS = {
       await redis.set('owner', 1)
       return 'won'
     })`,
-  'a rare random branch': `check(async () => (Math.random() < 0.001 ? race() : 'lost'))`,
   'a random key at the top level': `const key = crypto.randomUUID()
     check(async () => { await redis.incr(key) }, { atEnd: { One: async () => Number(await redis.get(key)) <= 1 } })`,
   'a worker that always throws': `check(() => redis.incr('n').then(() => 'lost'),
@@ -113,11 +113,6 @@ const WARNINGS = {
       return (await redis.get('list:a')) ? 'won' : 'lost'
     })`,
   'a constraint that nothing catches': `check(async () => { await db.query('INSERT INTO t VALUES (2, 0)'); return race() })`,
-  'WATCH on a client that requests may share': `check(async () => {
-      await redis.watch('owner')
-      const owner = await redis.get('owner')
-      return owner === null && (await redis.multi().set('owner', 1).exec()) ? 'won' : 'lost'
-    })`,
   'a single request': `check(null, { requests: { ann: () => race() }, atEnd: { Won: ({ ann }) => ann === 'won' } })`,
 }
 

@@ -20,12 +20,8 @@ async function checkCache(first, invariant, options = '') {
 const FRESH = "(await redis.get('cached')) !== '10'"
 const LIMIT = "await redis.set('rate', 1, 'EX', 1)"
 
-test('a pass warns if an unrelated TTL hides a violation, and its advice shows that', async () => {
-  const { warnings } = (await checkCache(LIMIT, FRESH)).verdict
-  expect(warnings).toMatchObject([
-    { place: { line: 4 }, text: { text: expect.stringMatching(/unrelated TTL.*pauses: 1/) } },
-  ])
-  expect((await checkCache(LIMIT, FRESH, 'faults: { pauses: 1 }')).verdict.kind).toBe('violated')
+test("an unrelated TTL doesn't hide a violation", async () => {
+  expect((await checkCache(LIMIT, FRESH)).verdict).toMatchObject({ kind: 'violated', race: { needs: [] } })
 })
 
 test('it says nothing if the TTL hides none', async () => {

@@ -1,42 +1,11 @@
 // isolated: locks down the process
-/** Tests that a verdict on a design warns of whatever makes the code behave differently than in plain JavaScript. */
+/** Tests that a verdict on a design names whatever makes the code behave differently than in plain JavaScript. */
 // @module-tag full
 import { describe, expect, test } from 'vitest'
-import { SESSION_INPUT } from '../../../cli/course/kernels/newSession.ts'
-import { Session } from '../../../src/core/scenario/session.ts'
-import { loadInSandbox } from '../../../src/host/protocolLoader/addCourseProtocols.ts'
-import { compileOwnFile } from '../../../src/host/protocolLoader/compileOwnFile.ts'
+import { runDesign } from './runDesign.ts'
 
-/** Returns the notes on a design whose node handles two requests. */
-async function listNotes({
-  top = '',
-  inRoles = '',
-  start = '',
-  handler = '',
-  holds = 'true',
-  before = [],
-  command = 'explore Fine',
-}) {
-  const text = `${top}
-    export default defineProtocol({
-      name: 'own',
-      roles: () => {
-        ${inRoles}
-        const db = defineNode({
-          start(ctx) { ${start}; return { calls: 0, result: null, bids: new Set([1, 2, 3]), votes: { b: 1, a: 1 } } },
-          on: { go(state, { body }, ctx) { state.calls++; ${handler} }, ignore() {} },
-          timers: { tick: (_, ctx) => ctx.arm('tick', 10) },
-        })
-        return { db, idle: defineNode({ timers: {} }) }
-      },
-      requests: { go: { to: 'db', fields: { n: 1 } } },
-      invariants: { Fine: ({ db }) => db.calls >= 0 && (${holds}) },
-    })`
-  const { protocols } = loadInSandbox(await compileOwnFile({ path: 'own.md', text }))
-  const session = new Session({ ...SESSION_INPUT, protocols: [protocols[0].protocol] })
-  for (const line of ['cluster own', 'request ann db go', 'request bob db go', ...before])
-    session.execute(line)
-  const { warnings = [], verdicts } = session.execute(command)
+async function listNotes(design) {
+  const { warnings = [], verdicts } = await runDesign(design)
   expect(verdicts.map(({ property }) => property)).toEqual(['Fine'])
   return warnings.filter(({ message }) => !message.includes('so they are untested'))
 }
@@ -73,7 +42,7 @@ describe.each(['explore Fine', 'fuzz Fine seeds=5 crashes=0'])('%s', (command) =
     ['state.result', { handler: 'state.result = Array(2).fill([])' }],
     ['state.result', { top: 'const OPEN = Object.freeze({})', handler: 'state.result = OPEN' }],
     ['state.result', { top: 'const USER = { roles: [] }', handler: 'state.result = { ...USER }' }],
-    ['undefined', { handler: 'state.result = { limit: undefined }' }],
+    ['undefined', { handler: "state.result = { limit: undefined, has: 'limit' in {} }" }],
     [
       '"turns"',
       { top: 'const turns = (function* () { for (let n = 0; ; n++) yield n })()', handler: 'turns.next()' },
@@ -139,12 +108,41 @@ test('a search warns of a pick in start only if earlier steps have fixed it', as
   expect(await listNotes({ start, before: ['run 5ms', 'request ann db go'] })).toEqual([warning('ctx.pick')])
 })
 
-test('a search that runs out of timeouts warns, unless its command sets that budget', async () => {
+describe('without timeouts=, a search goes on while that budget cuts a run short', () => {
   const start = "ctx.arm('tick', 10)"
-  expect(await listNotes({ start })).toEqual([warning('timeouts=3')])
-  expect(await listNotes({ start, command: 'explore Fine timeouts=3' })).toEqual([assumption('timeouts=3')])
-  expect(await listNotes({ start, command: 'explore Fine timeouts=any' })).toEqual([])
-  expect(await listNotes({ command: 'explore Fine timeouts=0' })).toEqual([])
+  const retry = (times) => ({ start, tick: `if (++state.calls < ${times}) ctx.arm('tick', 10)` })
+  const judge = async (design) => (await runDesign(design)).found[0]
+
+  test.each([4, 7, 40])('it finds a bug after %i timeouts', async (times) => {
+    expect((await judge({ ...retry(times), holds: `db.calls < ${times + 2}` })).kind).toBe('broken')
+  })
+
+  test('its verdict states the budget that it has completed', async () => {
+    expect((await judge(retry(5))).bound.budgets).toEqual(['6 timeouts'])
+    expect(await listNotes({ start })).toEqual([])
+    const endless = { ...retry(1e9), command: 'explore Fine states=5000' }
+    expect(await judge(endless)).toMatchObject({ kind: 'held', bound: { budgets: ['9 timeouts'] } })
+    expect(await listNotes(endless)).toEqual([assumption('timeouts=9')])
+  })
+
+  test('a budget that the command sets stays', async () => {
+    const design = { ...retry(4), holds: 'db.calls < 6', command: 'explore Fine timeouts=3' }
+    expect(await listNotes(design)).toEqual([assumption('timeouts=3')])
+    expect(await listNotes({ command: 'explore Fine timeouts=0' })).toEqual([])
+  })
+})
+
+test.each([
+  ["{ faults: ['loss'] }, { faults: ['duplicate'] }", ['held', 'broken']],
+  ["{ faults: ['duplicate'] }, { faults: ['loss'] }", ['broken']],
+  ["{ faults: ['loss'] }, { faults: ['delay'] }", ['held', 'held']],
+])('fuzz tests each declaration of %s', async (declarations, kinds) => {
+  const { verdicts } = await runDesign({
+    fields: `tolerates: [${declarations}],`,
+    holds: 'db.calls <= 2',
+    command: 'fuzz Fine seeds=30 tolerated=yes',
+  })
+  expect(verdicts.map(({ kind }) => kind)).toEqual(kinds)
 })
 
 test('a pass under crashes says that requests are not retried', async () => {

@@ -1,4 +1,5 @@
 /** Defines the options of `checkApp`. */
+import type { AppGap } from '../../base/doubts.ts'
 
 /** Functions by name. Each runs as one actor. */
 export type Actors = { readonly [name: string]: () => unknown }
@@ -53,6 +54,8 @@ export interface CheckOptions<Requests extends Actors = Actors, Later extends Ac
   readonly startWithinMs?: number
   /** Assumes that a sleep ends only when nothing else can run, or in a pause. This can hide races. */
   readonly fastCalls?: boolean
+  /** The gaps that may remain, such as `['addresses']`. A pass then lists them among its assumptions. */
+  readonly accept?: readonly AppGap[]
   /** `'held'`, which is the default, `'violated'`, or the name of the invariant that must fail. */
   readonly expect?: string
   /** The number of states at which the search gives up. Default: 500,000. */

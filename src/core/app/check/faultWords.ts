@@ -16,6 +16,8 @@ const UNUSUAL: {
     | 'sameMillisecond'
     | 'samePacket'
     | 'lateTimer'
+    | 'exit'
+    | 'random'
     | 'boundary']: LocalizableText
 } = {
   rowOrder: sentence`rows in another order, which only ORDER BY prevents`,
@@ -28,6 +30,8 @@ const UNUSUAL: {
   samePacket: sentence`replies of Redis that arrive together, so that their callers take turns at each await`,
   lateTimer: sentence`a timer that runs late, so that another one fires first`,
   boundary: sentence`requests that start around a boundary of the clock, such as the end of a minute`,
+  exit: sentence`a broken connection on a client without an 'error' listener, at which Node exits`,
+  random: sentence`a particular value of Math.random()`,
   uuidOrder: sentence`UUIDs that sort in another order than they were made`,
   serverVersion: sentence`another version of the server`,
   memberOrder: sentence`the members of a set in another order`,

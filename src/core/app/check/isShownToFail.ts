@@ -1,6 +1,6 @@
 /** Tells whether a file shows that one of its invariants can fail, which no search of correct code can. */
 import { t } from '../../base/text/language.ts'
-import { type Check, NEVER_STUCK } from './readCheck.ts'
+import { BUILT_IN_INVARIANTS, type Check } from './readCheck.ts'
 
 /** Whether a check names this invariant in `expect`, or has it and expects any violation. No check is run. */
 export function isShownToFail(invariant: string, checks: readonly Check[]): boolean {
@@ -17,7 +17,7 @@ export function isShownToFail(invariant: string, checks: readonly Check[]): bool
 export function listUntested({ always, atEnd, expect }: Check, siblings: readonly Check[]): string[] {
   const invariants = [...always, ...atEnd]
   const isTested =
-    expect !== 'held' || [...invariants, NEVER_STUCK].some((name) => isShownToFail(name, siblings))
+    expect !== 'held' || [...invariants, ...BUILT_IN_INVARIANTS].some((name) => isShownToFail(name, siblings))
   return isTested ? [] : invariants.slice(0, 1)
 }
 

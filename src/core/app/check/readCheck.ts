@@ -1,6 +1,7 @@
 /** Validates the options of `checkApp`, which may never have been type-checked. */
 import { RESERVED_MARKS } from '../../base/app/names.ts'
 import { isRecord } from '../../base/collections.ts'
+import { APP_GAPS, type AppGap } from '../../base/doubts.ts'
 import { data, sentence } from '../../base/text/localizableText.ts'
 import { reject, requireKnown } from '../refusal.ts'
 import { requireOptions, requireValid } from '../requireOptions.ts'
@@ -8,6 +9,9 @@ import { type CheckOptions, FAULT_KINDS, type FaultKind, type Faults } from './c
 
 /** The built-in invariant that no request waits forever. */
 export const NEVER_STUCK = 'NeverStuck'
+/** The built-in invariant that no `console.assert` fails. */
+export const ASSERTION = 'console.assert'
+export const BUILT_IN_INVARIANTS: readonly string[] = [NEVER_STUCK, ASSERTION]
 export const SETUP = 'setup'
 
 export interface ActorNames {
@@ -31,6 +35,7 @@ export interface Check extends ActorNames {
   readonly processes: 'one' | 'many' | null
   readonly startWithinMs: number | null
   readonly fastCalls: boolean
+  readonly accept: readonly AppGap[]
   readonly expect: string
   readonly maxStates: number
   readonly maxSchedules: number | null
@@ -52,6 +57,7 @@ const OPTIONS: readonly (keyof CheckOptions)[] = [
   'processes',
   'startWithinMs',
   'fastCalls',
+  'accept',
   'expect',
   'maxStates',
   'maxSchedules',
@@ -95,6 +101,7 @@ export function readCheck(name: string, options: CheckOptions): { check: Check; 
     processes: processes ?? null,
     startWithinMs: startWithinMs === undefined ? null : readCount('startWithinMs', startWithinMs),
     fastCalls,
+    accept: readGaps(options.accept),
     expect: String(options.expect ?? 'held'),
     maxStates: readCount('maxStates', options.maxStates ?? 500_000),
     maxSchedules: options.maxSchedules === undefined ? null : readCount('maxSchedules', options.maxSchedules),
@@ -106,7 +113,7 @@ export function readCheck(name: string, options: CheckOptions): { check: Check; 
 function requirePurpose({ requests, always, atEnd, expect, faults, mayCrash, mayTimeOut }: Check): void {
   if (requests.length === 0) reject(sentence`a check needs at least one request`)
   if (always.length + atEnd.length === 0) reject(sentence`a check needs an invariant, in "always" or "atEnd"`)
-  requireKnown(expect, ['held', 'violated', ...always, ...atEnd, NEVER_STUCK])
+  requireKnown(expect, ['held', 'violated', ...always, ...atEnd, ...BUILT_IN_INVARIANTS])
   const rejectIdle = (list: string, budget: string): never =>
     reject(sentence`"${data(list)}" has no effect without ${data(`${budget}: 1`)}`)
   if (mayCrash !== null && faults.crashes === 0) rejectIdle('mayCrash', 'crashes')
@@ -117,7 +124,7 @@ function addFunctions(functions: CheckFunctions, option: string, group: unknown 
   requireValid(isRecord(group), option, '{ name: () => ... }')
   return Object.entries(group).map(([name, run]) => {
     requireValid(typeof run === 'function', `${option}.${name}`, '() => ...')
-    if (functions.has(name) || name === SETUP || name === NEVER_STUCK)
+    if (functions.has(name) || name === SETUP || BUILT_IN_INVARIANTS.includes(name))
       reject(sentence`the name "${data(name)}" is already taken in this check`)
     if (name === '' || RESERVED_MARKS.some((mark) => name.includes(mark)))
       reject(sentence`a name can't be empty or contain ${data(RESERVED_MARKS.join(' '))}`)
@@ -136,4 +143,11 @@ function readNames(option: string, names: unknown): string[] | null {
   const copy: unknown[] = Array.isArray(names) ? [...names] : []
   requireValid(copy.length > 0 && copy.every((name) => typeof name === 'string'), option, "['name']")
   return copy
+}
+
+function readGaps(names: unknown = []): AppGap[] {
+  requireValid(Array.isArray(names), 'accept', "['addresses']")
+  const gaps: AppGap[] = [...names]
+  for (const name of gaps) requireKnown(String(name), APP_GAPS)
+  return gaps
 }

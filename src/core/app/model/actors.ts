@@ -235,7 +235,7 @@ function startOperation(
   // In these cases, the timers of different processes can't fire in any order, so they need a common clock.
   if (model.check.fastCalls || model.check.faults.pauses > 0 || facts.values.phase === 'setup')
     model.requireObservable('clock')
-  return now + operation.ms
+  return (model.isTimed ? now : 0) + operation.ms
 }
 
 /** Tells whether two operations of one process are calls on the same connection. */

@@ -1,5 +1,6 @@
 /** Holds what all states of one check share: its options, its servers, and the caches of every step computed so far. */
 
+import type { ReplayPath } from '../../base/app/appResult.ts'
 import { findRootActor, nameSharedSlot } from '../../base/app/names.ts'
 import { sum } from '../../base/collections.ts'
 import { estimateBytes } from '../../run/intern.ts'
@@ -30,11 +31,12 @@ export interface App extends Outline {
  * - `results`: the moment at which a request returns, once an `always` invariant reads its result.
  * - `memory`: every handshake and joint reply, once the requests of one process share memory (`interleavings.ts`).
  * - `begin 59000`: a run that begins at that time, once the code has a deadline that makes it matter (`boundaries.ts`).
+ * - `random 7 0.5`: a value for `Math.random` at that site, once the code turns out to depend on it (`widenRandom.ts`).
  *
  * `storedTimes` and the `due` entries are the opposite: a large search has them while it can (`storedTimes.ts`).
+ * `stoppedClock` and `looseClock` keep the model from gaining a clock (`stoppedClock.ts`).
  */
-export type Observable =
-  'clock' | 'locks' | 'results' | 'memory' | `begin ${number}` | 'storedTimes' | `due ${string}`
+export type Observable = ReplayPath['senses'][number]
 
 /** Thrown when the model gains an observable. The states found so far are then too coarse, so the search starts again. */
 export class ModelRefined extends Error {}
@@ -51,6 +53,10 @@ export class AppModel {
   readonly observables: Set<Observable>
   /** Numbers the values of `now`, which are too large to be ids themselves. */
   readonly timeIds = new Map<number, number>()
+  /** Whether it has the moves of `wideMoves.ts`. An exercise has scripted stages instead. */
+  readonly isWide: boolean
+  /** Under `stoppedClock`, how often the intervals of one process may overtake something. */
+  maxTicks = Infinity
   readonly merger: Merger = new Merger(this)
   private readonly sharing = new Set<string>()
   private readonly abandoned = new Map<string, Abandoned>()
@@ -64,6 +70,7 @@ export class AppModel {
     observables: readonly Observable[] = [],
   ) {
     this.observables = new Set(observables)
+    this.isWide = check.stage === undefined && !check.accept.includes('timing')
     const isScripted = check.stage === 'script'
     this.snapshots = new Snapshots(app.program, check.name, isScripted)
     this.requests = [...check.requests, ...check.afterwards.requests]
@@ -88,6 +95,11 @@ export class AppModel {
     return this.observables.has('clock')
   }
 
+  /** Whether it stays without a clock, although the code uses one. */
+  get ignoresClock(): boolean {
+    return this.observables.has('stoppedClock') || this.observables.has('looseClock')
+  }
+
   /** An estimate of the memory in use, for the search's limit. */
   get bytes(): number {
     const factBytes = this.empty.facts.distinct * 3 * estimateBytes('')
@@ -101,7 +113,7 @@ export class AppModel {
 
   /** Returns only if the model already has the observable. Otherwise it adds it, and throws `ModelRefined`. */
   requireObservable(observable: Observable): void {
-    if (this.observables.has(observable)) return
+    if (this.observables.has(observable) || (observable === 'clock' && this.ignoresClock)) return
     this.observables.add(observable)
     if (observable === 'locks')
       for (const server of this.servers)

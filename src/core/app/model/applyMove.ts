@@ -9,6 +9,7 @@ import { beginLate } from './boundaries.ts'
 import { send, sendLate } from './calls.ts'
 import { Draft, type MoveContext } from './draft.ts'
 import { crash, resend, timeOut } from './faults.ts'
+import { trackPause } from './longPauses.ts'
 import type { Firing } from './processMoves.ts'
 import { type AppState, FAULT_OF_MOVE, type Move } from './state.ts'
 import { findLimit } from './timerOrder.ts'
@@ -55,6 +56,7 @@ export function applyMove(
     draft.facts = draft.facts.add(`spareRounds ${move.process.snapshot.slot}`)
   try {
     perform(draft, move)
+    trackPause(draft, state, move)
   } catch (error) {
     if (!(error instanceof AppProblem || error instanceof Refusal)) throw error
     draft.problem =
@@ -101,7 +103,9 @@ function perform(draft: Draft, move: Move): void {
     case 'pause':
       return draft.advance(move.at)
     case 'timeOut':
-      return move.exits ? crash(draft, move.process) : timeOut(draft, move.process, move.index)
+      if (!move.exits) return timeOut(draft, move.process, move.index)
+      draft.unusual = ['exit']
+      return crash(draft, move.process)
     case 'resend':
       return resend(draft, move.process, move.index)
     case 'crash':
@@ -109,12 +113,14 @@ function perform(draft: Draft, move: Move): void {
   }
 }
 
-/** While the model has no clock, `now` stays 0, and a timer that fires only brings the others of its process nearer. */
+/** While the model has no clock, a timer that fires only brings the others of its process nearer. */
 function fire(draft: Draft, firing: Firing): void {
   const { index, at } = firing
   const { snapshot } = firing.process
   if (draft.model.isTimed) draft.advance(at)
   else {
+    if (draft.model.observables.has('looseClock'))
+      draft.advance(draft.now + (firing.process.statuses[index] as number))
     const { statuses, zone } = advanceToTimer(firing.process, index, (other) => findLimit(firing, other))
     draft.setProcess(snapshot, statuses, zone)
   }

@@ -4,6 +4,7 @@
  */
 
 import { isSameList } from '../../base/collections.ts'
+import { InvariantEvaluator } from '../search/invariants.ts'
 import { findProcessFor } from './actors.ts'
 import { applyMove } from './applyMove.ts'
 import type { AppModel } from './appModel.ts'
@@ -26,7 +27,7 @@ const HOUR_MS = 3_600_000
 const DISTANCES_MS = [2150, 95_150, 2.3 * HOUR_MS, 9613 * HOUR_MS]
 /** Stands for "much later", when code reads the clock but has no deadline that we can find. */
 const DISTANT_MS = 400 * 24 * HOUR_MS
-/** The limit for one actor in one state. A pass warns if it was reached. */
+/** The limit for one actor in one state. Reaching it is a gap. */
 const MAX_DEADLINES = 8
 /** A trial ends at these limits. */
 const MAX_STEPS = 60
@@ -47,6 +48,8 @@ interface Trial {
   wakesAfterMs: number[]
   /** How long after its start each deadline that it sets on a server falls. */
   expiresAfterMs: number[]
+  /** The state at its end, with the request's result. */
+  end: AppState
 }
 
 /** How one actor's future depends on the time. */
@@ -55,6 +58,7 @@ interface Forecast {
   readonly deadlines: readonly number[]
   /** It reads the clock, but has no deadline. An invariant may still compare the times that it stores. */
   readonly isOpenEnded: boolean
+  readonly usesClock: boolean
   /** These two are those of the trial at the present time. */
   readonly wakesAfterMs: readonly number[]
   readonly expiresAfterMs: readonly number[]
@@ -67,9 +71,12 @@ export class DeadlineFinder {
   /** The deadlines of earlier states. Most are found again, so bisection tries them first. */
   private readonly found = new Set<number>()
 
+  private readonly judgedStarts = new Map<string, readonly number[]>()
+  private readonly evaluator: InvariantEvaluator
   private readonly storedTimes: StoredTimes | null
 
   constructor(private readonly model: AppModel) {
+    this.evaluator = new InvariantEvaluator(model)
     this.storedTimes = model.observables.has('storedTimes') ? new StoredTimes(model) : null
   }
 
@@ -119,7 +126,36 @@ export class DeadlineFinder {
       ...wakes.flatMap((wake) => expiresAfterMs.map((ms) => wake + 1 - ms)),
       ...(isOpenEnded && !isTimeless ? [DISTANT_MS] : []),
     ])
+    if (this.model.isWide && deadlines.length > 0)
+      for (const request of state.facts.waiting)
+        times.push(...this.listJudgedStarts(state, request, deadlines[0]!))
     return Math.min(...times.filter((time) => time > state.now))
+  }
+
+  /** Whether some code has been seen to behave differently at another time. */
+  get hasFoundChange(): boolean {
+    return this.found.size > 0
+  }
+
+  /**
+   * A request may pass on a time, such as the rest of a TTL, without branching on it. This returns the starts before the
+   * next deadline at which an invariant would then go another way.
+   */
+  private listJudgedStarts(state: AppState, request: string, deadline: number): readonly number[] {
+    const { model } = this
+    const draft = new Draft({ model, observer: {}, isTrial: true }, state)
+    const { name } = findProcessFor(draft, request).snapshot
+    const last = deadline - 2 * GRAIN_MS
+    if (last <= state.now || !this.getForecast(state, name, request).usesClock) return []
+    const key = `${request} ${identifySolo(state, name)} ${state.facts.results} ${last}`
+    let starts = this.judgedStarts.get(key)
+    if (starts === undefined) {
+      const tryAt = (time: number): string =>
+        this.evaluator.describeBranches(runTrial(model, state, name, request, time).end)
+      starts = this.findChanges(state.now, tryAt(state.now), [last], tryAt)
+      this.judgedStarts.set(key, starts)
+    }
+    return starts
   }
 
   /** Returns the times at which the sleeping processes will wake from this sleep and the next ones. */
@@ -153,10 +189,14 @@ export class DeadlineFinder {
       const tryAt = (time: number): Trial => runTrial(this.model, state, name, request, time)
       const trial = tryAt(state.now)
       trial.usesClock &&= this.storedTimes === null
-      const deadlines = trial.usesClock ? this.findChanges(state.now, trial, tryAt) : []
+      const probes = [...trial.candidateDeadlines, ...DISTANCES_MS.map((ms) => state.now + ms)].map(roundUp)
+      const deadlines = trial.usesClock
+        ? this.findChanges(state.now, trial.behavior, probes, (time) => tryAt(time).behavior)
+        : []
       forecast = {
         deadlines,
         isOpenEnded: trial.usesClock && deadlines.length === 0,
+        usesClock: trial.usesClock,
         wakesAfterMs: trial.wakesAfterMs,
         expiresAfterMs: trial.expiresAfterMs,
       }
@@ -165,27 +205,23 @@ export class DeadlineFinder {
     return forecast
   }
 
-  /**
-   * Returns each time at which the behavior changes. It misses a change that is undone before the next time that it
-   * tries.
-   */
+  /** Returns each time at which the behavior changes. It misses a change that is undone before the next of the `probes`. */
   private findChanges(
     now: number,
-    { behavior, candidateDeadlines }: Trial,
-    tryAt: (time: number) => Trial,
+    behavior: string,
+    probes: readonly number[],
+    tryAt: (time: number) => string,
   ): number[] {
     const deadlines: number[] = []
     let earlier = { time: now, behavior }
-    for (const later of sortTimes(
-      [...candidateDeadlines, ...DISTANCES_MS.map((ms) => now + ms)].map(roundUp),
-    )) {
-      const laterBehavior = tryAt(later).behavior
+    for (const later of sortTimes(probes)) {
+      const laterBehavior = tryAt(later)
       while (earlier.behavior !== laterBehavior) {
         this.isPartial ||= deadlines.length === MAX_DEADLINES
         if (deadlines.length === MAX_DEADLINES) return deadlines
-        const time = this.bisect(earlier.time, later, (middle) => tryAt(middle).behavior === earlier.behavior)
+        const time = this.bisect(earlier.time, later, (middle) => tryAt(middle) === earlier.behavior)
         deadlines.push(time)
-        earlier = { time, behavior: tryAt(time).behavior }
+        earlier = { time, behavior: tryAt(time) }
       }
       earlier.time = later
     }
@@ -221,8 +257,15 @@ export function runTrial(
     candidateDeadlines: [],
     wakesAfterMs: [],
     expiresAfterMs: [],
+    end: from,
   }
-  const context = { model, observer: observeTrial(model, trial, time), isTrial: true }
+  const observer = observeTrial(model, trial, time)
+  let { facts } = from
+  const finished: Observer['finished'] = ({ actor, result }) => {
+    trial.behavior += blurNumbers(result)
+    if (actor === request) facts = facts.with(`result ${request}`, result)
+  }
+  const context = { model, observer: { ...observer, finished }, isTrial: true }
   let state = applyMove(context, from, { kind: 'wait', at: time })
   let move: Move | undefined =
     request === null ? listSoloMoves(model, state, name)[0] : { kind: 'start', request }
@@ -235,6 +278,8 @@ export function runTrial(
   if (trial.usesClock)
     for (const [i, server] of model.servers.entries())
       trial.behavior += describeWrites(server, from.servers[i]!, state.servers[i]!, time)
+  state.facts = facts
+  trial.end = state
   return trial
 }
 
@@ -279,9 +324,6 @@ function observeTrial(model: AppModel, trial: Trial, time: number): Observer {
       if (settled?.kind === 'timeout' && !to.isLooping) trial.wakesAfterMs.push(getSleptMs() + settled.ms)
       trial.usesClock ||= effects.now !== null
       trial.behavior += `${[...effects.sites]} ${effects.comparisons};`
-    },
-    finished({ result }) {
-      trial.behavior += blurNumbers(result)
     },
   }
 }

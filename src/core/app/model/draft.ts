@@ -3,10 +3,18 @@
 import { LockProbed } from '../postgres/pauses.ts'
 import type { PostgresState } from '../postgres/state.ts'
 import { HIDDEN_TIME } from '../process/hiddenValues.ts'
-import { type AppProblem, EPOCH, type Input, NO_SITE, type ProcessEvent } from '../process/program.ts'
+import {
+  type AppProblem,
+  EPOCH,
+  type Fraction,
+  type Input,
+  NO_SITE,
+  type ProcessEvent,
+} from '../process/program.ts'
 import { encode, stripOutcome } from '../process/values.ts'
 import type { AppModel } from './appModel.ts'
 import type { ServerInput, ServerOutcome, ServerState } from './cachedServer.ts'
+import { findFractions } from './fractions.ts'
 import type { Edge, Process, Snapshot } from './snapshots.ts'
 import type { Abandoned, AppState, Observer, UnusualChoice } from './state.ts'
 import type { StateFacts } from './stateFacts.ts'
@@ -23,6 +31,7 @@ export interface MoveContext {
 }
 
 const NONE: readonly never[] = []
+const BIASES: readonly Fraction[] = [0, 'low', 'high']
 
 /** Its lists are shared with the previous state, so every change replaces one. After the move, it is the next state. */
 export class Draft implements AppState {
@@ -109,10 +118,12 @@ export class Draft implements AppState {
    */
   chargeInputs({ to, effects }: Edge): void {
     if (effects.problem !== null) throw effects.problem
+    if (effects.hasFailedAssertion && this.model.check.stage === undefined)
+      this.facts = this.facts.with('hasFailedAssertion', true)
     if (effects.draws > 0) this.facts = this.facts.add(`draws ${to.name}`, effects.draws)
     if (effects.now === null) return
     this.model.requireObservable('clock')
-    if (this.isTrial || this.model.observables.has('storedTimes')) return
+    if (this.isTrial || this.model.observables.has('storedTimes') || this.model.ignoresClock) return
     if (this.facts.values.tickMs === undefined) {
       // Usually two readings differ, but on a fast machine they may not.
       const isSameMillisecond = this.model.check.stage !== 'script' && this.pick(2) === 1
@@ -168,9 +179,25 @@ export class Draft implements AppState {
         ? cached.listOutcomes(state, time, cached.getMessage('', null))[0]!.to
         : state
     })
+    if (!this.model.isTimed) return
     // It doesn't matter how long a lone timer has been overdue, so those states are merged too.
     for (const { snapshot, statuses } of this.processes)
       if (statuses.length === 1 && isTimer(statuses[0]) && statuses[0] <= time) this.setProcess(snapshot, [0])
+  }
+
+  /** A branch is chosen at each draw. All of a run's jitter leans the same way, because choosing each would cost too much. */
+  private pickFraction(site: number): Fraction {
+    const { values, isBiased } = findFractions(this.model, site)
+    if (values.length > 0) {
+      this.unusual = [...this.unusual, 'random']
+      return values[this.pick(values.length)]!
+    }
+    if (!isBiased) return 0
+    if (this.facts.values.randomBias === undefined) {
+      this.facts = this.facts.with('randomBias', this.pick(BIASES.length))
+      if (this.facts.count('randomBias') > 0) this.unusual = [...this.unusual, 'random']
+    }
+    return BIASES[this.facts.count('randomBias')]!
   }
 
   private readInput({ name }: Snapshot, input: Input): string | number {
@@ -179,6 +206,8 @@ export class Draft implements AppState {
         return this.model.merger.hidesClock ? HIDDEN_TIME : EPOCH + this.now
       case 'draws':
         return this.facts.count(`draws ${name}`)
+      case 'fraction':
+        return this.pickFraction(input.site)
       case 'oneOf':
         return this.pick(input.count)
       case 'result': {

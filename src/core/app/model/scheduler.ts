@@ -27,6 +27,7 @@ import type { AppState, Move } from './state.ts'
 import { isTimer } from './status.ts'
 import { listTimeMoves, type TimeContext, type Work } from './timeMoves.ts'
 import { listOtherFirings } from './timerOrder.ts'
+import { WideMoves } from './wideMoves.ts'
 
 export interface NextMoves {
   /** Their order is fixed, because a replay path refers to them by position. */
@@ -46,11 +47,15 @@ export class Scheduler implements TimeContext {
   readonly actorsOutOfRounds = new Set<string>()
   /** For the site of each timer that runs beside a call of its actor, whether it could ever fire before the reply. */
   readonly timerRaces = new Map<number, boolean>()
+  /** Set if a deadline has kept a timer from overtaking something, or if a stopped clock has limited an interval. */
+  hasHeldBackTimer = false
   private readonly polling: PollingDetector
+  private readonly wideMoves: WideMoves
 
   constructor(readonly model: AppModel) {
     this.deadlines = new DeadlineFinder(model)
     this.polling = new PollingDetector(model)
+    this.wideMoves = new WideMoves(this)
   }
 
   /** An estimate of the memory in use, for the search's limit. */
@@ -82,6 +87,7 @@ export class Scheduler implements TimeContext {
     if (!this.model.check.fastCalls || work.urgent.length === 0)
       for (const move of work.sleepingPolls) moves.push(move)
     if (phase !== 'setup') this.addFaults(moves, state, mayPause)
+    for (const move of this.wideMoves.list(state, work, moves)) moves.push(move)
     return { moves, isSettled: required.length === 0 }
   }
 
@@ -167,7 +173,7 @@ export class Scheduler implements TimeContext {
       else work.urgent.push(step)
     }
     if (timer === null) return
-    if (timer.at > state.now) work.timers.push(timer)
+    if (timer.at > (model.isTimed ? state.now : 0)) work.timers.push(timer)
     else if (this.overtakesLateStatement(state, timer)) work.urgent.push(...this.limitRounds(state, timer))
     else work.urgent.push(timer)
   }

@@ -51,6 +51,8 @@ interface OperationRef {
 export type Move = PlainMove & {
   /** Replaces the state's facts before the move is performed. A script records its progress this way. */
   readonly facts?: StateFacts
+  /** Set for a move of `wideMoves.ts`. A search takes it late, and no run relies on it to end. */
+  readonly isWide?: true
 }
 
 type PlainMove =
@@ -91,7 +93,8 @@ export const FAULT_OF_MOVE: { readonly [kind in Move['kind']]?: FaultKind } = {
  * Labels a choice within a move that didn't take its ordinary option. The search tries such runs later, and a
  * counterexample says which of them it needs. `oneOf` has no label.
  */
-export type UnusualChoice = ChoiceLabel | 'sameMillisecond' | 'samePacket' | 'lateTimer' | 'boundary'
+export type UnusualChoice =
+  ChoiceLabel | 'sameMillisecond' | 'samePacket' | 'lateTimer' | 'exit' | 'random' | 'boundary'
 
 /** Is told what happens within a move, in order. A search gathers its warnings this way, and a replay its picture. */
 export interface Observer {

@@ -14,6 +14,12 @@ type FactValues = { readonly [kind in FaultKind]: number } & {
   readonly beginsLate: true
   /** How far the clock moves each time that the application reads it: 1 or 0, chosen at the first reading of a run. */
   readonly tickMs: number
+  /** Set once a `console.assert` has failed. */
+  readonly hasFailedAssertion: boolean
+  /** The end to which a run's jitter leans, as an index that is chosen at its first draw. */
+  readonly randomBias: number
+  /** The processes that haven't moved since a pause, one name in each line. */
+  readonly stillPaused: string
   /** The message of `AppState.problem`. */
   readonly problem: string
   readonly [request: `result ${string}`]: 'waiting' | 'running' | Settlement
@@ -23,6 +29,8 @@ type FactValues = { readonly [kind in FaultKind]: number } & {
   readonly [slot: `restarts ${string}`]: number
   /** The number of rounds that a slot's loop has run although the run didn't need them. */
   readonly [slot: `spareRounds ${string}`]: number
+  /** How often a slot's intervals have overtaken something, under `stoppedClock`. */
+  readonly [slot: `ticks ${string}`]: number
   /** The number of random values that a process has drawn, which determines its next one. */
   readonly [process: `draws ${string}`]: number
 } & ScriptFacts

@@ -31,6 +31,7 @@ export interface Work {
 export interface TimeContext {
   readonly model: AppModel
   readonly deadlines: DeadlineFinder
+  hasHeldBackTimer: boolean
   /** Returns the move as a spare round, or nothing if its process has used those up. */
   limitRounds(state: AppState, move: Move): Move[]
   /** Records whether a timer could fire before the next deadline stops the clock. */
@@ -54,9 +55,22 @@ interface Horizon {
 /** Returns the timers that may fire next, and then the `wait` moves. */
 export function listTimeMoves(context: TimeContext, state: AppState, work: Work): Move[] {
   // Without a clock, nothing relates the timers of two processes, so either may fire first.
-  if (!context.model.isTimed) return work.timers
+  if (!context.model.isTimed)
+    return context.model.maxTicks === Infinity ? work.timers : limitTicks(context, state, work)
   const horizon = findHorizon(context, state, work)
   return [...listFirings(context, state, work, horizon), ...listWaits(context, state, work, horizon)]
+}
+
+/** An interval could overtake a call, or another process's timer, any number of times. */
+function limitTicks(context: TimeContext, { facts }: AppState, { urgent, timers }: Work): Move[] {
+  return timers.flatMap((timer): Move[] => {
+    const { operations, slot } = timer.process.snapshot
+    if (urgent.length + timers.length === 1 || operations[timer.index]!.kind !== 'interval') return [timer]
+    if (facts.count(`ticks ${slot}`) < context.model.maxTicks)
+      return [{ ...timer, facts: facts.add(`ticks ${slot}`) }]
+    context.hasHeldBackTimer = true
+    return []
+  })
 }
 
 function findHorizon({ model, deadlines: finder }: TimeContext, state: AppState, { timers }: Work): Horizon {
@@ -84,6 +98,7 @@ function listFirings(
   const allowsSlowCalls = !context.model.check.fastCalls && state.facts.values.phase !== 'setup'
   return timers.flatMap((timer): Move[] => {
     if (allowsSlowCalls) context.noteTimerRace(timer, timer.at <= stop)
+    context.hasHeldBackTimer ||= timer.at >= stop && urgent.length + timers.length > 1
     if (timer.at > Math.min(stop, lastStart)) return []
     if (urgent.length === 0 && timer.at === firstTimer) return [timer]
     // This timer would overtake a call or an earlier timer. It must not move the clock to `stop`, where the next deadline

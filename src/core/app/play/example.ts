@@ -13,7 +13,7 @@ export function playExample(run: ManualRun, guide: readonly MoveOption[]): void 
   const identify = (option: MoveOption): string => run.model.listIds(option.state).join()
   const seen = new Set(run.taken.map(identify))
   while (!run.replay.isSettled && run.taken.length < MAX_STEPS) {
-    const options = run.listOptions().filter(({ isFault }) => !isFault)
+    const options = run.listOptions().filter(({ isFault, move }) => !isFault && !move.isWide)
     const novel = options.filter((option) => !seen.has(identify(option)))
     // Time passes only when nobody can make progress.
     const busy = novel.filter(({ move }) => move.kind !== 'wait' && move.kind !== 'fire')

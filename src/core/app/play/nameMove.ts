@@ -21,6 +21,7 @@ export interface MoveName {
 
 /** `state` is the one before the move. */
 export function nameMove(model: AppModel, state: AppState, move: Move): MoveName {
+  if ('exits' in move) return nameCall(model, 'exit', move.process.snapshot.operations[move.index] as Call)
   switch (move.kind) {
     case 'begin':
       return nameGlobal(sentence`the requests begin`)
@@ -65,7 +66,7 @@ function findOwner({ processes }: AppState, channel: string): string {
   return user?.actor ?? findChannelSlot(channel)
 }
 
-type CallMove = 'send' | 'receive' | 'timeOut' | 'resend' | 'arrive' | 'continue' | 'lockTimeout'
+type CallMove = 'send' | 'receive' | 'timeOut' | 'resend' | 'arrive' | 'continue' | 'lockTimeout' | 'exit'
 
 function nameCall(model: AppModel, kind: CallMove, sent: Call): MoveName {
   const call = describeCall(model.app.servers[sent.server]!, sent)
@@ -81,6 +82,7 @@ function nameCall(model: AppModel, kind: CallMove, sent: Call): MoveName {
     continue: sentence`${actor}'s call continues: ${text}`,
     timeOut: sentence`${actor}'s call times out: ${text}`,
     lockTimeout: sentence`${actor}'s wait for a lock times out: ${text}`,
+    exit: sentence`${actor}'s connection breaks, and Node exits: ${text}`,
     resend: sentence`${actor} loses the reply, and will resend ${text}`,
     arrive: sentence`${actor}'s abandoned call arrives: ${text}`,
   }

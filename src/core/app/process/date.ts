@@ -4,7 +4,7 @@ import { getLoop } from './eventLoop.ts'
 import { CLOCK_LABEL, HIDDEN_TIME, hideDate } from './hiddenValues.ts'
 
 const UNITS = ['FullYear', 'Month', 'Date', 'Day', 'Hours', 'Minutes', 'Seconds', 'Milliseconds']
-const TEXTS = ['toString', 'toLocaleString']
+const LOCALE_METHODS = ['toLocaleString', 'toLocaleDateString', 'toLocaleTimeString'] as const
 
 /** Returns the application's `Date`. It isn't a subclass, because its parent would expose the real clock. */
 export function makeDateClass(): { readonly prototype: object } {
@@ -13,17 +13,18 @@ export function makeDateClass(): { readonly prototype: object } {
     const isPlainNow = args.length === 0 && (new.target as unknown) === SimulatedDate
     if (isPlainNow && getLoop().peekClock() === HIDDEN_TIME) return hideDate(CLOCK_LABEL)
     const date = new Date(readTime(args))
-    return new.target ? Object.setPrototypeOf(date, new.target.prototype) : date.toUTCString()
+    return new.target ? Object.setPrototypeOf(date, new.target.prototype) : formatDate.call(date)
   }
   const local = UNITS.flatMap((unit) =>
     ['get', 'set'].map((verb) => [verb + unit, real[`${verb}UTC${unit}`]]),
   )
   const methods = {
-    ...Object.fromEntries([...local, ...TEXTS.map((name) => [name, real['toUTCString']])]),
+    ...Object.fromEntries([...local, ...LOCALE_METHODS.map((name) => [name, formatInUtc(name)])]),
     constructor: SimulatedDate,
     getTimezoneOffset: () => 0,
     toDateString: formatDay,
-    toLocaleDateString: formatDay,
+    toTimeString: formatTime,
+    toString: formatDate,
   }
   const hidden = Object.entries(methods).map(([name, value]) => [name, { value }])
   SimulatedDate.prototype = Object.create(real, Object.fromEntries(hidden))
@@ -45,6 +46,23 @@ function parseTime(text: string): number {
 }
 
 function formatDay(this: Date): string {
+  if (Number.isNaN(this.getTime())) return this.toUTCString()
   const [weekday, day, month, year] = this.toUTCString().split(/,? /)
   return `${weekday} ${month} ${day} ${year}`
+}
+
+function formatTime(this: Date): string {
+  return this.toUTCString().replace(/.* (\S+) GMT/, '$1 GMT+0000 (Coordinated Universal Time)')
+}
+
+function formatDate(this: Date): string {
+  return Number.isNaN(this.getTime())
+    ? this.toUTCString()
+    : `${formatDay.call(this)} ${formatTime.call(this)}`
+}
+
+function formatInUtc(name: (typeof LOCALE_METHODS)[number]): unknown {
+  return function (this: Date, locale = 'en-US', options: Intl.DateTimeFormatOptions = {}): string {
+    return new Date(this.getTime())[name](locale, { ...options, timeZone: options.timeZone ?? 'UTC' })
+  }
 }

@@ -2,6 +2,7 @@
 
 import { primitives } from '#primitives'
 import { findChannelSlot } from '../../base/app/names.ts'
+import type { AppDoubt } from '../../base/doubts.ts'
 import { data, type LocalizableText, sentence } from '../../base/text/localizableText.ts'
 import { Refusal } from '../refusal.ts'
 import { formatValue } from './formatValue.ts'
@@ -38,14 +39,15 @@ const hash = primitives.sha256After('')
 const MAX_JOBS = 100_000
 
 /** The globals that Node has and the sandbox lacks. They stay undefined, because packages test for them with `typeof`. */
-const NODE_GLOBALS = `Abort(?:Controller|Signal) Atomics Blob BroadcastChannel Buffer (?:Dec|C)ompressionStream
-  CustomEvent DOMException Event(?:Target)? File FinalizationRegistry FormData Function Headers Intl Message(?:Channel|Port)
-  (?:Readable|Transform|Writable)Stream Request Response SharedArrayBuffer Temporal URL(?:Pattern|SearchParams)?
-  WeakRef WebAssembly WebSocket __dirname __filename global navigator`
-const NODE_GLOBAL = new RegExp(`^(${NODE_GLOBALS.replace(/\s+/g, '|')}) is not (?:defined|available here)`)
-
-/** Warns of a call or timer that never completes, which may be the only reason for a violation. */
-export const EARLY_WAIT = sentence`a listener waits for something before the first request, which isn't simulated; move that into setup`
+const NODE_GLOBALS = `Abort(?:Controller|Signal) (?:Async)?DisposableStack Atomics Blob BroadcastChannel Buffer
+  (?:Dec|C)ompressionStream (?:Subtle)?Crypto(?:Key)? DOMException \\w*Event(?:Source|Target)? File FinalizationRegistry Float16Array
+  FormData Headers Intl Message(?:Channel|Port) Performance\\w* \\w+QueuingStrategy QuotaExceededError \\w+Stream(?:[A-Z]\\w+)?
+  Request Response Storage (?:local|session)Storage SuppressedError Temporal URL(?:Pattern|SearchParams)? WebSocket __dirname
+  __filename [nN]avigator Function SharedArrayBuffer WeakRef WebAssembly global`
+/** The sandbox's own placeholders say that they are not available. */
+const MISSING_NAME = new RegExp(
+  `^(${NODE_GLOBALS.replace(/\s+/g, '|')}) is not defined|^(\\S+) is not available here`,
+)
 
 let running: EventLoop | null = null
 
@@ -192,7 +194,10 @@ export class EventLoop implements Context {
   /** Registers a call or a timer. The search decides when it completes, and `settle` then gets the reply. */
   wait(operation: Operation, settle: Pending['settle']): Pending {
     if (this.isStarting) {
-      this.warn(EARLY_WAIT)
+      this.warn(
+        'early-call',
+        sentence`a listener waits for something before the first request, which isn't simulated; move that into setup`,
+      )
       return { operation, settle }
     }
     if (this.role === 'loading')
@@ -244,6 +249,12 @@ export class EventLoop implements Context {
     return this.effects.now!
   }
 
+  /** Returns the time since the process started. Processes start at different times. */
+  readUptime(): number {
+    const startedMsAgo = Number.parseInt(hash(findChannelSlot(this.name)).slice(0, 5), 16)
+    return this.readClock() - EPOCH + startedMsAgo
+  }
+
   /** Like `readClock`, for a caller that doesn't pass `HIDDEN_TIME` on to the application. */
   peekClock(): number {
     this.effects.now ??= Number(this.readInput({ kind: 'clock' }))
@@ -261,7 +272,10 @@ export class EventLoop implements Context {
     effects.drawn.push(digits)
     this.remember(digits)
     if (this.role === 'loading')
-      this.warn(sentence`a random value at the top level differs in each process, and in each invariant`)
+      this.warn(
+        'own-memory',
+        sentence`a random value at the top level differs in each process, and in each invariant`,
+      )
     return digits
   }
 
@@ -273,15 +287,15 @@ export class EventLoop implements Context {
     this.effects.annotations.push({ kind, text, actor: this.actor, site: this.site })
   }
 
-  /** Keeps only the first warning at each site in an event. */
-  warn(text: LocalizableText, site = this.site): void {
-    if (!this.effects.warnings.some((other) => other.site === site))
-      this.effects.warnings.push({ text, site })
+  /** Keeps only the first warning of each kind at each site in an event. */
+  warn(kind: AppDoubt, text: LocalizableText, site = this.site): void {
+    if (!this.effects.warnings.some((other) => other.site === site && other.kind === kind))
+      this.effects.warnings.push({ kind, text, site })
   }
 
   /** An invariant claims nothing, because it may use another client than the application does. */
-  claim(topic: string, value: string, text: LocalizableText): void {
-    if (this.role === 'application') this.effects.claims.push({ topic, value, text, site: this.site })
+  claim(kind: AppDoubt, topic: string, value: string, text: LocalizableText): void {
+    if (this.role === 'application') this.effects.claims.push({ kind, topic, value, text, site: this.site })
   }
 
   noteSharedState(): void {
@@ -313,7 +327,7 @@ export class EventLoop implements Context {
   }
 
   private reportMissingGlobal({ message }: Error): void {
-    const [, name] = NODE_GLOBAL.exec(message) ?? []
+    const [, undefinedName, name = undefinedName] = MISSING_NAME.exec(message) ?? []
     if (name !== undefined) this.report('unsupported', sentence`the simulation doesn't support ${data(name)}`)
   }
 

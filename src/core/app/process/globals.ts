@@ -23,6 +23,10 @@ import { clearTimer, sleep, startImmediate, startTimer, Timeout } from './timers
 
 type Callback = (...args: unknown[]) => void
 
+const LOG_METHODS = ['log', 'info', 'warn', 'error', 'debug', 'table', 'dir', 'trace']
+/** Any other member is undefined, because packages test for some to find out where they run. */
+const PROCESS_METHODS = ['exit', 'abort', 'kill', 'hrtime', 'uptime', 'cwd', 'memoryUsage', 'cpuUsage']
+
 export const API = {
   checkApp,
   createPostgres,
@@ -65,18 +69,21 @@ export const getModules = once((): { readonly [name: string]: object } => {
 
 export const getGlobals = once((): { readonly [name: string]: unknown } => {
   const math = Object.getOwnPropertyDescriptors(Math)
-  const readClock = (): number => getLoop().readClock()
   const globals = {
     ...API,
     require: makeRequire(getModules()),
     Promise: SyncPromise,
     Date: getClasses().get('Date'),
     Math: Object.defineProperties({}, { ...math, random: { value: drawFraction } }),
-    performance: { now: readClock },
+    performance: refuseOthers('performance', { now: () => getLoop().readUptime() }),
     crypto: getModules()['crypto'],
-    console: { log, info: log, warn: log, error: log, debug: log, assert },
+    console: refuseOthers('console', {
+      ...Object.fromEntries(LOG_METHODS.map((name) => [name, log])),
+      assert,
+    }),
     // No signal ever comes, so a listener that would close the clients never runs.
     process: {
+      ...Object.fromEntries(PROCESS_METHODS.map((name) => [name, () => failMissing(`process.${name}`)])),
       env: {},
       on() {},
       once() {},
@@ -123,8 +130,17 @@ function log(...parts: unknown[]): void {
   )
 }
 
-function assert(holds: unknown): void {
-  if (!holds) getLoop().warn(sentence`this console.assert can fail`)
+function assert(holds: unknown, ...parts: unknown[]): void {
+  if (holds) return
+  const loop = getLoop()
+  if (loop.role === 'loading') loop.refuse(sentence`this console.assert fails`)
+  loop.effects.hasFailedAssertion = true
+  log(parts.length === 0 ? 'Assertion failed' : 'Assertion failed:', ...parts)
+}
+
+/** Unlike a refusal, this leaves it to the code that catches the error to stop the check. */
+function failMissing(name: string): never {
+  throw new ReferenceError(`${name} is not available here`)
 }
 
 function defer(queue: 'jobs' | 'ticks', run: () => void): void {

@@ -80,13 +80,14 @@ function warnIfConstant(loop: EventLoop, comparison: Comparison): void {
   const isData = (value: unknown): boolean => isObject(value) && !(value instanceof Error)
   const quote = () => data(formatComparison(comparison))
   if (isStrict && operands.some(isNumeral) && operands.some((one) => typeof one === 'number'))
-    loop.warn(sentence`${quote()} compares a string with a number, and those are never equal`)
+    loop.warn('comparison', sentence`${quote()} compares a string with a number, and those are never equal`)
   if (loop.role !== 'invariant') return
   if (isStrict && left !== right && operands.every(isData))
-    loop.warn(sentence`${quote()} compares two objects by identity, and not by their contents`)
+    loop.warn('comparison', sentence`${quote()} compares two objects by identity, and not by their contents`)
   const isNoNumber = (value: unknown): boolean =>
     Number.isNaN(value) || (!isStrict && isData(value) && !(value instanceof Date))
-  if (operands.some(isNoNumber)) loop.warn(sentence`${quote()} compares a value that isn't a number`)
+  if (operands.some(isNoNumber))
+    loop.warn('comparison', sentence`${quote()} compares a value that isn't a number`)
 }
 
 /** Updates `Effects.mismatches`. Once a comparison has had matching types, it is never reported. */

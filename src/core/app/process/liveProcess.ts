@@ -220,7 +220,11 @@ export class LiveProcess {
     const { loop } = this
     for (const [client, site] of loop.borrowed)
       if (!this.memory.reaches(client))
-        loop.warn(sentence`this client may never be released, so the pool would run out of connections`, site)
+        loop.warn(
+          'leftover',
+          sentence`this client may never be released, so the pool would run out of connections`,
+          site,
+        )
   }
 
   /** Returns the latest one, because an earlier one may merely have lost a race. */
@@ -236,7 +240,7 @@ export class LiveProcess {
     if (call === undefined) return
     const text = sentence`${data(actor)} can return before this call has finished; is an await missing?`
     if (loop.role === 'invariant') loop.refuse(text)
-    const warning = { text, site: call.operation.site }
+    const warning: Warning = { kind: 'unawaited', text, site: call.operation.site }
     this.unawaited.set(actor, warning)
     loop.effects.unawaited.push(warning)
   }
@@ -248,7 +252,7 @@ export class LiveProcess {
       if (this.findCall(actor) !== undefined) continue
       this.unawaited.delete(actor)
       if (loop.effects.hasLostRace) loop.effects.loserSites.push(site)
-      else loop.warn(text, site)
+      else loop.warn('unawaited', text, site)
     }
   }
 

@@ -1,5 +1,6 @@
 /** The boundary between the checker and an application's code. Only text and numbers cross it. */
 import type { AppSite } from '../../base/app/appSite.ts'
+import type { AppDoubt } from '../../base/doubts.ts'
 import type { LocalizableText } from '../../base/text/localizableText.ts'
 import type { Refusal } from '../refusal.ts'
 import type { Settlement } from './values.ts'
@@ -86,12 +87,16 @@ export interface Arrival {
 /** A value that a process may read while it handles an event. The event and these values determine all that it does. */
 export type Input =
   | { readonly kind: 'clock' | 'draws' }
+  | { readonly kind: 'fraction'; readonly site: number }
   | { readonly kind: 'oneOf'; readonly count: number }
   | { readonly kind: 'result'; readonly request: string }
   | { readonly kind: 'field'; readonly server: number; readonly name: string }
 
-/** By the kind of input, returns milliseconds since 1970, a count, an index below `count`, or an encoded value. */
+/** By the kind of input, returns milliseconds since 1970, a count, a `Fraction`, an index below `count`, or an encoded value. */
 export type ReadInput = (input: Input) => string | number
+
+/** What `Math.random` should return: a number as text, an arbitrary value near one end, or 0 for any value. */
+export type Fraction = `${number}` | 'low' | 'high' | 0
 
 export type ServerKind = 'postgres' | 'redis' | 'queue' | 'api' | 'service'
 
@@ -104,12 +109,22 @@ export interface ServerDeclaration {
   readonly settings: string
 }
 
-export interface Warning {
+/** A sentence about one place in the code. */
+export interface Remark {
   readonly text: LocalizableText
   readonly site: number
 }
 
-/** Something that must have one `value` throughout a check, such as the clients' database. If not, it is a warning. */
+/** Its `kind` decides whether it withholds a pass. */
+export interface Warning extends Remark {
+  readonly kind: AppDoubt
+}
+
+export function classify(kind: AppDoubt, remarks: readonly Remark[]): Warning[] {
+  return remarks.map((remark) => ({ ...remark, kind }))
+}
+
+/** Something that must have one `value` throughout a check, such as the clients' database. If not, it is a gap. */
 export interface Claim extends Warning {
   readonly topic: string
   readonly value: string
@@ -166,6 +181,7 @@ export class Effects {
   readonly randomSites: number[] = []
   /** Whether the code has tried to settle a promise a second time, as the loser of a `Promise.race` does. */
   hasLostRace = false
+  hasFailedAssertion = false
   /** A warning for each actor that has returned before a call, and the sites of calls that have ended as a race's loser. */
   readonly unawaited: Warning[] = []
   readonly loserSites: number[] = []

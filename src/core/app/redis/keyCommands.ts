@@ -43,6 +43,7 @@ function readTtl(db: Keyspace, key: string, unitMs: number): number {
   if (entry === undefined) return -2
   if (entry.expiresAt === null) return -1
   const ttl = Math.round((entry.expiresAt - db.now) / unitMs)
+  db.ttlUnitsMs.add(unitMs)
   // The reply drops by one at this time, which matters to code that expects the TTL that it has just set.
   if (ttl > 0) db.deadlines.add(entry.expiresAt - Math.ceil((ttl - 0.5) * unitMs) + 1)
   return ttl

@@ -9,6 +9,8 @@ export class Keyspace {
   readonly transactions: Map<string, Transaction>
   /** The times at which something that this step has read will change. */
   readonly deadlines = new Set<number>()
+  /** The units in which this step has read a TTL. */
+  readonly ttlUnitsMs = new Set<number>()
   readonly #entries: Map<string, Entry>
   #orders = 1
   #isOldVersion: boolean | undefined

@@ -49,6 +49,12 @@ function evaluate(db: Keyspace, source: string, keyCount: string, ...args: strin
   if (count < 0) failCommand("Number of keys can't be negative")
   return runScript(source, args.slice(0, count), args.slice(count), {
     chooseByVersion: (current, old) => db.chooseByVersion(current, old),
+    // If an operand comes from a TTL, the comparison may flip once that has dropped by the difference.
+    noteComparison(left, right) {
+      for (const unitMs of db.ttlUnitsMs)
+        for (const more of [0, 1])
+          db.deadlines.add(db.now + Math.ceil(Math.abs(left - right) + more) * unitMs)
+    },
     call(command) {
       const words = parseWords(command)
       requireNestable(words, 'EVAL')

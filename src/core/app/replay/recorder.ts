@@ -232,7 +232,7 @@ export class Recorder implements Observer {
         return this.joined(snapshot.operations[move.index] as Call, statuses[move.index] as Settlement)
       }
       case 'timeOut':
-        return this.addFault('timeout', move.process, move.index)
+        return move.exits ? this.addCrash(move.process) : this.addFault('timeout', move.process, move.index)
       case 'crash':
         return this.addCrash(move.process)
     }

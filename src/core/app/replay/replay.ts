@@ -2,7 +2,7 @@
 import { SHARED_SLOT } from '../../base/app/names.ts'
 import type { Race, RaceEvent, Reading } from '../../base/app/race.ts'
 import { countFaults, describeUnusual } from '../check/faultWords.ts'
-import { NEVER_STUCK } from '../check/readCheck.ts'
+import { BUILT_IN_INVARIANTS, NEVER_STUCK } from '../check/readCheck.ts'
 import { listSuccessors } from '../model/applyMove.ts'
 import { type AppModel, retryAfterRefinement } from '../model/appModel.ts'
 import type { Draft } from '../model/draft.ts'
@@ -84,7 +84,10 @@ export class Replay {
       violation:
         invariant === null
           ? null
-          : { invariant, readings: invariant === NEVER_STUCK ? [] : this.listReadings(invariant) },
+          : {
+              invariant,
+              readings: BUILT_IN_INVARIANTS.includes(invariant) ? [] : this.listReadings(invariant),
+            },
     }
   }
 

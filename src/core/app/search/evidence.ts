@@ -72,6 +72,14 @@ export class Evidence {
     return new Set([...this.edges.keys()].flatMap(({ effects }) => [...effects.sites]))
   }
 
+  /** Tells whether a process has ever had two timers at once, or an interval. */
+  hasRivalTimers(): boolean {
+    return this.edges.keys().some(({ to }) => {
+      const timers = to.operations.filter(({ kind }) => kind !== 'call')
+      return timers.length > 1 || timers[0]?.kind === 'interval'
+    })
+  }
+
   /** Lists the edges after the setup. */
   listRaceEdges(): Edge[] {
     return [...this.edges.keys()].filter(({ to }) => to.slot !== SETUP)

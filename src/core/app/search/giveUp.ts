@@ -69,7 +69,7 @@ function suggestVariant(search: AppSearch): LocalizableText[] {
 }
 
 /** Those that keep the most of the check come first. */
-function listVariants({ model: { check, isTimed }, evidence }: AppSearch): Variant[] {
+function listVariants({ model: { check, isTimed, isWide }, evidence }: AppSearch): Variant[] {
   const { faults, requests, workers } = check
   const kinds = FAULT_KINDS.filter((kind) => faults[kind] > 0)
   const hasSeveralFaults = kinds.length > 1 || kinds.some((kind) => faults[kind] > 1)
@@ -92,6 +92,8 @@ function listVariants({ model: { check, isTimed }, evidence }: AppSearch): Varia
         { startWithinMs: 0 },
         sentence`if you add ${data('startWithinMs: 0')}`,
       ],
+    isTimed &&
+      isWide && [{ accept: [...check.accept, 'timing'] }, sentence`if you add ${data("accept: ['timing']")}`],
     kinds.length > 0 && [{ faults: NO_FAULTS }, sentence`without faults`],
     kinds.length > 0 && requests.length > LEAST_OVERLAP && dropFaults(keepRequests(check, LEAST_OVERLAP)),
   ]

@@ -4,7 +4,7 @@ import { data, sentence } from '../../base/text/localizableText.ts'
 import { isShownToFail } from '../check/isShownToFail.ts'
 import { isFaultReply } from '../process/clients/sendCall.ts'
 import type { ChangedVariable } from '../process/moduleMemory.ts'
-import { AppProblem, type Command, type Warning } from '../process/program.ts'
+import { AppProblem, type Command, classify, type Remark, type Warning } from '../process/program.ts'
 import { decode, encode, stripOutcome } from '../process/values.ts'
 import { listTargets } from '../replay/describeCall.ts'
 import type { AnsweredCall, InvariantEvidence } from './evidence.ts'
@@ -29,16 +29,21 @@ export function listInvariantWarnings(search: AppSearch): Warning[] {
     const edges = [...observed.edges.keys()]
     const precise = [
       ...edges.flatMap(({ effects }) => effects.warnings),
-      ...findUndefinedResults(context),
-      ...findMissingKeys(context),
-      ...findUnknownWords(context),
-      ...findForeignMemory(search, name).map((variable) => warnOfForeignMemory(context, variable.name)),
+      ...classify('weak-invariant', findUndefinedResults(context)),
+      ...classify('misspelling', [...findMissingKeys(context), ...findUnknownWords(context)]),
+      ...classify(
+        'own-memory',
+        findForeignMemory(search, name).map((variable) => warnOfForeignMemory(context, variable.name)),
+      ),
     ]
     // The heuristics also fire when a fix has removed what the invariant looks for, so they are skipped if another
     // check shows that it can fail.
     return precise.length > 0 || isShownToFail(name, search.model.app.checks)
       ? precise
-      : [...findMismatches(context), ...findConstantInputs(context)]
+      : [
+          ...classify('comparison', findMismatches(context)),
+          ...classify('weak-invariant', findConstantInputs(context)),
+        ]
   })
 }
 
@@ -74,7 +79,7 @@ function collectContents({ model, evidence }: AppSearch): Contents[] {
   })
 }
 
-function findUndefinedResults({ search, name, observed, site }: InvariantContext): Warning[] {
+function findUndefinedResults({ search, name, observed, site }: InvariantContext): Remark[] {
   return [...observed.results.keys()].flatMap((request) => {
     const results = search.evidence.listResults(request)
     if (!results.every((result) => stripOutcome(result) === UNDEFINED || isFaultReply(result))) return []
@@ -88,7 +93,7 @@ function findUndefinedResults({ search, name, observed, site }: InvariantContext
   })
 }
 
-function findMissingKeys({ search, name, observed, contents }: InvariantContext): Warning[] {
+function findMissingKeys({ search, name, observed, contents }: InvariantContext): Remark[] {
   return listAnsweredCalls(observed).flatMap(({ call }) => {
     const server = search.model.app.servers[call.server]!
     const [missing] =
@@ -105,7 +110,7 @@ function findMissingKeys({ search, name, observed, contents }: InvariantContext)
 }
 
 /** A word that only an invariant mentions is probably misspelled. */
-function findUnknownWords({ search, name, sites, contents }: InvariantContext): Warning[] {
+function findUnknownWords({ search, name, sites, contents }: InvariantContext): Remark[] {
   const ran = search.evidence.collectVisitedSites()
   const known = collectKnownText(search, contents, ran)
   const words = new Set(known.match(/[a-z]+/gi))
@@ -158,7 +163,7 @@ function listStatements({ model, evidence }: AppSearch): string[] {
 }
 
 /** Finds the comparisons whose operands had different types in every evaluation. */
-function findMismatches({ observed, search }: InvariantContext): Warning[] {
+function findMismatches({ observed, search }: InvariantContext): Remark[] {
   const examples = new Map<number, string | null>()
   for (const { effects } of observed.edges.keys())
     for (const [site, example] of effects.mismatches)
@@ -174,7 +179,7 @@ function findMismatches({ observed, search }: InvariantContext): Warning[] {
 }
 
 /** Warns if no result is read, and every table, key, field and variable that is read has only ever had one value. */
-function findConstantInputs({ search, name, observed, site, contents }: InvariantContext): Warning[] {
+function findConstantInputs({ search, name, observed, site, contents }: InvariantContext): Remark[] {
   const { model } = search
   const changes = (server: number, target: string): boolean => (contents[server]!.get(target)?.size ?? 0) > 1
   const seesChange = ({ call }: AnsweredCall): boolean => {
@@ -208,7 +213,7 @@ function findForeignMemory({ evidence, evaluator }: AppSearch, invariant: string
 function warnOfForeignMemory(
   { name, site }: Pick<InvariantContext, 'name' | 'site'>,
   variable: string,
-): Warning {
+): Remark {
   return {
     site,
     text: sentence`${data(name)} sees only the initial value of "${data(variable)}", because each process has its own copy; record effects in a fakeApi`,

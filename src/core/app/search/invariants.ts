@@ -1,5 +1,6 @@
 /** Evaluates invariants. Each runs alone on a copy of the committed data, so it may even call the handlers. */
 import { INVARIANT_SLOT, SHARED_SLOT } from '../../base/app/names.ts'
+import { catchError } from '../../base/errors.ts'
 import { data, sentence } from '../../base/text/localizableText.ts'
 import { startActor } from '../model/actors.ts'
 import { applyMove } from '../model/applyMove.ts'
@@ -73,6 +74,21 @@ export class InvariantEvaluator {
     return readBoolean(name, ending)
   }
 
+  /** Returns a text that differs whenever some invariant takes another path. The state needn't be settled. */
+  describeBranches(state: AppState): string {
+    let text = ''
+    const observer: Observer = {
+      ran({ effects }) {
+        text += `${[...effects.sites]} ${effects.comparisons};`
+      },
+    }
+    for (const name of this.reads.keys()) {
+      const outcome = catchError(AppProblem, () => this.evaluate(state, name, observer))
+      text += outcome === true
+    }
+    return text
+  }
+
   private makeKey(state: AppState, reads: ReadSet): string {
     let key = `${state.now} ${findSharedProcess(state, reads)?.id}`
     for (const server of reads.servers)
@@ -92,6 +108,9 @@ export class InvariantEvaluator {
     let state = new Draft(context, from)
     state.servers = from.servers.map((server, i) => model.servers[i]!.getCommitted(server))
     state.processes = []
+    state.facts = from.facts.values.hasFailedAssertion
+      ? from.facts.with('hasFailedAssertion', false)
+      : from.facts
     // The invariant sees the shared process's memory, but none of that process's calls or timers may complete.
     const frozen = model.snapshots.getProcess(
       shared?.snapshot ?? model.snapshots.getFresh(INVARIANT_SLOT, 0),
@@ -110,7 +129,7 @@ export class InvariantEvaluator {
       state = applyMove(context, state, move)
       if (state.problem !== null) throw state.problem
     }
-    return endings[0]!
+    return state.facts.values.hasFailedAssertion ? { ...endings[0]!, result: fulfill(false) } : endings[0]!
   }
 }
 

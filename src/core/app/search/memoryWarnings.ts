@@ -6,7 +6,7 @@ import { data, listed, sentence } from '../../base/text/localizableText.ts'
 import { listHistory, type Snapshot } from '../model/snapshots.ts'
 import { HANDSHAKE_DONE } from '../process/clients/handshake.ts'
 import { LiveProcess } from '../process/liveProcess.ts'
-import { type Call, EPOCH, isAwaitedCall, type ProcessEvent, type Warning } from '../process/program.ts'
+import { type Call, EPOCH, isAwaitedCall, type ProcessEvent, type Remark } from '../process/program.ts'
 import type { Settlement } from '../process/values.ts'
 import type { AppSearch } from './searchApp.ts'
 
@@ -19,7 +19,7 @@ interface AnsweredSite {
   readonly reply: Settlement
 }
 
-export function findUnseenMemory({ model, evidence }: AppSearch): Warning[] {
+export function findUnseenMemory({ model, evidence }: AppSearch): Remark[] {
   const { app, check, requests } = model
   const ends = evidence
     .listRaceEdges()

@@ -2,7 +2,7 @@
 
 import { data, sentence } from '../../base/text/localizableText.ts'
 import { nearest } from '../../base/text/text.ts'
-import type { Call, Command, Warning } from '../process/program.ts'
+import { type Call, type Command, classify, type Remark, type Warning } from '../process/program.ts'
 import { decode, isRejection, readSettlement } from '../process/values.ts'
 import { listTargets, quoteValue } from '../replay/describeCall.ts'
 import type { AppSearch } from './searchApp.ts'
@@ -14,14 +14,13 @@ export function listMistakeWarnings(search: AppSearch): Warning[] {
     [...all.values()].flatMap((reply) => reply?.call ?? []),
   )
   return [
-    ...findNullComparisons(search, calls),
-    ...findMismatchedKeys(search, calls),
-    ...findUnsharedWatches(search, calls),
-    ...findUncaughtErrors(search),
+    ...classify('comparison', findNullComparisons(search, calls)),
+    ...classify('misspelling', findMismatchedKeys(search, calls)),
+    ...classify('uncaught', findUncaughtErrors(search)),
   ]
 }
 
-function findNullComparisons({ model }: AppSearch, calls: readonly Call[]): Warning[] {
+function findNullComparisons({ model }: AppSearch, calls: readonly Call[]): Remark[] {
   return calls.flatMap(({ server, command, site }) => {
     if (model.app.servers[server]!.kind !== 'postgres') return []
     const sql = String(decode<Command>(command)[1]).replace(/'[^']*'/g, '')
@@ -35,7 +34,7 @@ function findNullComparisons({ model }: AppSearch, calls: readonly Call[]): Warn
 }
 
 /** Finds a Redis key that is read but never stored, while a similar one is stored but never read. */
-function findMismatchedKeys({ model, evidence }: AppSearch, calls: readonly Call[]): Warning[] {
+function findMismatchedKeys({ model, evidence }: AppSearch, calls: readonly Call[]): Remark[] {
   return model.servers.flatMap((server, i) => {
     if (server.declaration.kind !== 'redis') return []
     const stored = new Set(
@@ -67,15 +66,8 @@ function stripId(key: string): string {
   return key.replace(/:[^:]*$/, '')
 }
 
-function findUnsharedWatches({ model }: AppSearch, calls: readonly Call[]): Warning[] {
-  const watch = calls.find(({ command }) => decode<Command>(command)[0] === 'WATCH')
-  if (watch === undefined || model.check.processes !== null) return []
-  const text = sentence`requests that share a client also share its WATCH, but here each has its own; add ${data("processes: 'one'")}`
-  return [{ site: watch.site, text }]
-}
-
 /** An uncaught constraint violation may be all that stops the race. It is accepted if an invariant mentions `Error`. */
-function findUncaughtErrors({ model, evidence, evaluator }: AppSearch): Warning[] {
+function findUncaughtErrors({ model, evidence, evaluator }: AppSearch): Remark[] {
   if (evaluator.reads.values().some(({ variables }) => variables.has('Error'))) return []
   return model.requests.flatMap((request) => {
     const violation = evidence

@@ -2,23 +2,24 @@
 
 import type { AppResult, AppVerdict, PlacedText } from '../../base/app/appResult.ts'
 import { findRootActor } from '../../base/app/names.ts'
+import { isGap } from '../../base/doubts.ts'
 import { data, sentence } from '../../base/text/localizableText.ts'
+import { concludePass } from '../check/concludePass.ts'
 import { NEVER_STUCK } from '../check/readCheck.ts'
 import { type App, AppModel, retryAfterRefinement } from '../model/appModel.ts'
-import { EARLY_WAIT } from '../process/eventLoop.ts'
 import { formatValue } from '../process/formatValue.ts'
-import { AppProblem, type Program, type Warning } from '../process/program.ts'
+import { AppProblem, type Program, type Remark } from '../process/program.ts'
 import { isRejection, readSettlement } from '../process/values.ts'
 import { locateSite } from '../replay/describeCall.ts'
 import { Replay } from '../replay/replay.ts'
 import { reportLimit } from './giveUp.ts'
-import { listHazardWarnings } from './hazardWarnings.ts'
 import { listStuck } from './invariants.ts'
-import { listInvariantWarnings, requireOwnMemory } from './invariantWarnings.ts'
-import { listMistakeWarnings } from './mistakeWarnings.ts'
-import { listRunWarnings } from './runWarnings.ts'
+import { requireOwnMemory } from './invariantWarnings.ts'
+import { listDoubts } from './listDoubts.ts'
 import { describeResults, describeTried, explainSize, listAssumptions } from './scope.ts'
-import { AppSearch, type AppSearchOptions, type Finding } from './searchApp.ts'
+import { AppSearch, type AppSearchOptions } from './searchApp.ts'
+import { type Searched, searchWithStoppedClock } from './stoppedClock.ts'
+import { widenRandom } from './widenRandom.ts'
 
 /**
  * Searches one check, and starts again whenever the model gains an observable. A mistake in the application, or a limit
@@ -32,9 +33,16 @@ export function runCheck(app: App, check: App['checks'][number], options: AppSea
       const search = new AppSearch(model, options)
       const finding = search.run()
       if (finding.kind !== 'problem') requireOwnMemory(search)
-      const verdict = conclude(search, finding)
-      const trail = { senses: [...model.observables], path: 'path' in finding ? finding.path : [] }
-      return { ...heading, states: search.states, verdict, trail }
+      if (finding.kind === 'held') widenRandom(search)
+      const stopped = finding.kind === 'held' ? searchWithStoppedClock(search) : null
+      const hasTriedAllTimers = stopped?.finding.kind === 'held'
+      const last = stopped === null || hasTriedAllTimers ? { model, search, finding } : stopped
+      const verdict = conclude(last, hasTriedAllTimers)
+      const trail = {
+        senses: [...last.model.observables],
+        path: 'path' in last.finding ? last.finding.path : [],
+      }
+      return { ...heading, states: last.search.states, verdict, trail }
     })
   } catch (error) {
     if (!(error instanceof AppProblem)) throw error
@@ -53,9 +61,8 @@ export function reportProblem(program: Program, problem: AppProblem): AppVerdict
   return { kind: 'error', isUnsupported, ...placeText(program, problem), race: null }
 }
 
-function conclude(search: AppSearch, finding: Finding): AppVerdict {
-  const { model } = search
-  if (finding.kind === 'held') return reportPass(search)
+function conclude({ model, search, finding }: Searched, hasTriedAllTimers: boolean): AppVerdict {
+  if (finding.kind === 'held') return reportPass(search, hasTriedAllTimers)
   if (finding.kind === 'limit') return reportLimit(search, finding.limit)
   if (finding.kind === 'problem' && finding.problem.kind === 'endless')
     return { kind: 'gaveUp', reason: finding.problem.text, advice: explainSize(search), race: null }
@@ -82,13 +89,13 @@ function conclude(search: AppSearch, finding: Finding): AppVerdict {
 }
 
 function reportViolation({ program, warnings }: App, replay: Replay, invariant: string): AppVerdict {
-  const doubts = warnings.filter(({ text }) => text === EARLY_WAIT).map((one) => placeText(program, one))
+  const doubts = warnings.filter(({ kind }) => kind === 'early-call').map((one) => placeText(program, one))
   const race = replay.record(invariant)
   return { kind: 'violated', invariant, race, ...(doubts.length > 0 && { warnings: doubts }) }
 }
 
 /** Throws an `AppProblem` if no request ever succeeds, because such a pass is vacuous. */
-function reportPass(search: AppSearch): AppVerdict {
+function reportPass(search: AppSearch, hasTriedAllTimers: boolean): AppVerdict {
   const { app, check, requests } = search.model
   const results = requests.flatMap((request) => search.evidence.listResults(request))
   if (results.every(isRejection))
@@ -97,22 +104,24 @@ function reportPass(search: AppSearch): AppVerdict {
       sentence`every request throws in every run, as in ${data(formatValue(readSettlement(results[0]!)))}`,
       check.site,
     )
-  const sources = [listInvariantWarnings, listMistakeWarnings, listHazardWarnings, listRunWarnings]
-  const warnings = check.stage === undefined ? sources.flatMap((list) => list(search)) : []
-  // Each line keeps only its first warning, but the check's own line keeps every distinct one.
-  const byLine = Map.groupBy(warnings, ({ site, text }) =>
-    site === check.site ? text.text : JSON.stringify(locateSite(app.program, site)),
+  // Each line keeps only its first warning and its first gap of each kind, but the check's own line keeps all distinct ones.
+  const byLine = Map.groupBy(listDoubts(search, { hasTriedAllTimers }), ({ kind, site, text }) =>
+    site === check.site ? text.text : JSON.stringify([isGap(kind) && kind, locateSite(app.program, site)]),
   )
-  return {
+  const pass = {
     kind: 'held',
     invariants: [...check.always, ...check.atEnd],
     tried: describeTried(search),
     results: describeResults(search),
     assumptions: listAssumptions(search),
-    warnings: [...byLine.values()].map(([first]) => placeText(app.program, first!)),
-  }
+  } as const
+  const doubts = Array.from(byLine.values(), ([first]) => ({
+    kind: first!.kind,
+    ...placeText(app.program, first!),
+  }))
+  return concludePass(pass, doubts, check.accept)
 }
 
-function placeText(program: Program, { text, site }: Warning): PlacedText {
+function placeText(program: Program, { text, site }: Remark): PlacedText {
   return { text, place: locateSite(program, site) }
 }

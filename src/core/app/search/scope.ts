@@ -13,6 +13,7 @@ import { ellipsize } from '../../base/text/text.ts'
 import { FAULT_KINDS, type FaultKind } from '../check/checkOptions.ts'
 import { countFaults, describeUnusual } from '../check/faultWords.ts'
 import type { Check } from '../check/readCheck.ts'
+import { findFractions } from '../model/fractions.ts'
 import type { Snapshot } from '../model/snapshots.ts'
 import { CRASHED, isFaultReply } from '../process/clients/sendCall.ts'
 import { readSettlement, type Settlement } from '../process/values.ts'
@@ -62,7 +63,8 @@ function describeResult(result: Settlement): LocalizableText {
 }
 
 /** Lists the conditions under which a pass holds: what the options leave out, and any bound that the search reached. */
-export function listAssumptions({ model, scheduler, evidence }: AppSearch): LocalizableText[] {
+export function listAssumptions(search: AppSearch): LocalizableText[] {
+  const { model, scheduler, evidence } = search
   const { check, app, isTimed } = model
   const hasQueue = app.servers.some(({ kind }, i) => kind === 'queue' && evidence.serverStates[i]!.size > 1)
   const { actorsOutOfRounds } = scheduler
@@ -71,10 +73,40 @@ export function listAssumptions({ model, scheduler, evidence }: AppSearch): Loca
     ...(isTimed && model.observables.has('storedTimes')
       ? [sentence`stored times matter only to within 50 ms`]
       : []),
+    ...(isTimed ? listTimeAssumptions(search) : []),
+    ...listSampledDraws(search),
     ...(actorsOutOfRounds.size > 0
       ? [sentence`at most one spare round of ${listed([...actorsOutOfRounds])}`]
       : []),
   ]
+}
+
+/** Lists the simulation's own assumptions about time, as far as the code depends on them. */
+function listTimeAssumptions({ model, evidence }: AppSearch): LocalizableText[] {
+  const readsClock = evidence.edges.keys().some(({ effects }) => effects.now !== null)
+  const leavesTtl = model.servers.some((server, i) =>
+    evidence.finalServerStates[i]!.values().some((state) => server.getMoment(state, 0).deadlines.length > 0),
+  )
+  return [
+    readsClock && sentence`one clock, in UTC, which never goes back`,
+    readsClock && sentence`no condition on the time holds only briefly`,
+    evidence.hasRivalTimers() && sentence`code takes no time`,
+    model.workers.length > 0 &&
+      model.check.faults.pauses === 0 &&
+      sentence`a worker that has work starts at once`,
+    leavesTtl && model.check.atEnd.length > 0 && sentence`atEnd waits for no TTL`,
+  ].filter((assumption) => assumption !== false)
+}
+
+function listSampledDraws({ model, evidence }: AppSearch): LocalizableText[] {
+  const sites = new Set(evidence.edges.keys().flatMap(({ effects }) => effects.randomSites))
+  const places = [...sites]
+    .filter((site) => findFractions(model, site).isSample)
+    .map((site) => model.app.program.sites[site]!)
+    .map(({ file, line }) => `${file}:${line}`)
+  return places.length === 0
+    ? []
+    : [sentence`only the extremes of Math.random() matter at ${listed([...new Set(places)])}`]
 }
 
 /** Lists what the check's options leave out, but mentions pauses and duplicates only where they could matter. */

@@ -4,15 +4,14 @@ import { CheapestFirst } from '../../run/explore/cheapestFirst.ts'
 import type { ExploreOptions } from '../../run/explore/exploration.ts'
 import { INTERRUPTED, memoryLimit, type SearchLimit, stateLimit } from '../../run/explore/searchLimit.ts'
 import { FAULT_KINDS } from '../check/checkOptions.ts'
-import { NEVER_STUCK } from '../check/readCheck.ts'
+import { ASSERTION, NEVER_STUCK } from '../check/readCheck.ts'
 import type { AppModel } from '../model/appModel.ts'
 import { requireBoundaries } from '../model/boundaries.ts'
-import { type NextMoves, Scheduler } from '../model/scheduler.ts'
+import { Scheduler } from '../model/scheduler.ts'
 import { type AppState, FAULT_OF_MOVE, type Move } from '../model/state.ts'
 import { StateKeys } from '../model/stateKeys.ts'
 import { AppProblem } from '../process/program.ts'
 import { Evidence } from './evidence.ts'
-import { type Hazard, listHazards, type OperationMove } from './hazards.ts'
 import { InvariantEvaluator, listStuck } from './invariants.ts'
 import { expandPath, listMergedSuccessors } from './mergedPaths.ts'
 import { countOverlap, isSerial, LEAST_OVERLAP } from './overlap.ts'
@@ -52,9 +51,6 @@ export class AppSearch {
   readonly evidence: Evidence
   readonly scheduler: Scheduler
   readonly evaluator: InvariantEvaluator
-  /** The hazards that were possible in some state, each with its first move. */
-  readonly hazardsMet = new Map<Hazard, OperationMove>()
-  private readonly hazards: readonly Hazard[]
   private frontier: CheapestFirst<AppState>
   private ranksOverlap = false
   private isSerialOnly = false
@@ -62,14 +58,11 @@ export class AppSearch {
   constructor(
     readonly model: AppModel,
     readonly options: AppSearchOptions,
-    /** If set, the search takes this hazard's moves too. */
-    private readonly hazard: Hazard | null = null,
   ) {
     model.merger.begin(options.mergeAfter === 0, () => new StateKeys(model))
     this.evidence = new Evidence(model)
     this.scheduler = new Scheduler(model)
     this.evaluator = new InvariantEvaluator(model, (name) => this.evidence.observeInvariant(name))
-    this.hazards = hazard === null ? listHazards(this.scheduler) : []
     this.frontier = createFrontier(model)
   }
 
@@ -84,17 +77,6 @@ export class AppSearch {
       overlap: this.ranksOverlap ? LEAST_OVERLAP + Math.floor(cost / OVERLAP_COST) : null,
       faults: Math.floor((cost % OVERLAP_COST) / FAULT_COST),
     }
-  }
-
-  withHazard(hazard: Hazard): AppSearch {
-    return new AppSearch(this.model, this.options, hazard)
-  }
-
-  /** The `added` moves are those of the search's hazard, and come last. */
-  listMoves(state: AppState): NextMoves & { readonly added: readonly OperationMove[] } {
-    const { moves, isSettled } = this.scheduler.schedule(state)
-    const added = this.hazard?.listMoves(state, moves) ?? []
-    return { moves: added.length === 0 ? moves : [...moves, ...added], isSettled, added }
   }
 
   /**
@@ -179,12 +161,9 @@ export class AppSearch {
 
   /** Returns the finding with the path of a real run. If there is none, the search starts again without merging. */
   private confirm(finding: Extract<Finding, { path: unknown }>): Finding {
-    const { model, hazard } = this
+    const { model } = this
     const scheduler = new Scheduler(model)
-    const listMoves = (state: AppState): Move[] => {
-      const { moves } = scheduler.schedule(state)
-      return [...moves, ...(hazard?.listMoves(state, moves) ?? [])]
-    }
+    const listMoves = (state: AppState): readonly Move[] => scheduler.schedule(state).moves
     const { state, path } = expandPath(model, listMoves, finding.path) ?? model.merger.abandon()
     if (state.problem !== null) return { kind: 'problem', problem: state.problem, path }
     try {
@@ -223,12 +202,8 @@ export class AppSearch {
       frontier.skip(state)
       return undefined
     }
-    const { moves, isSettled } = this.listMoves(state)
+    const { moves, isSettled } = this.scheduler.schedule(state)
     requireBoundaries(model, state, () => this.scheduler.deadlines.list(state))
-    for (const hazard of this.hazards) {
-      const first = this.hazardsMet.has(hazard) ? undefined : hazard.listMoves(state, moves)[0]
-      if (first !== undefined) this.hazardsMet.set(hazard, first)
-    }
     this.addSuccessors(state, moves)
     if (isSettled) frontier.markGoal()
     if (isRacing(state)) evidence.addState(state, isSettled)
@@ -246,9 +221,10 @@ export class AppSearch {
       const fault = FAULT_OF_MOVE[move.kind]
       if (fault !== undefined) evidence.faults.add(fault)
       // A fault or an abandoned call may never happen, so a run can't rely on one to leave a cycle, unless a script forces it.
-      const isFair = (fault === undefined && move.kind !== 'arrive') || model.check.stage === 'script'
+      const isFair =
+        (fault === undefined && move.kind !== 'arrive' && !move.isWide) || model.check.stage === 'script'
       // A state without a spare round can stand for its copies that have spent one, but only if it is visited first.
-      const isDeferred = model.merger.isOn && 'isSpare' in move
+      const isDeferred = move.isWide === true || (model.merger.isOn && 'isSpare' in move)
       const moveCost = fault === undefined ? Number(isDeferred) : FAULT_COST
       for (const next of listMergedSuccessors(context, state, move)) {
         for (const label of next.unusual) evidence.choices.add(label)
@@ -293,7 +269,8 @@ export function findViolation(
 ): string | undefined {
   const { always, atEnd, expect } = model.check
   const isStuck = isSettled && listStuck(model, state).length > 0
-  const builtIn = isStuck ? NEVER_STUCK : undefined
+  const assertion = state.facts.values.hasFailedAssertion ? ASSERTION : undefined
+  const builtIn = isStuck ? NEVER_STUCK : assertion
   if (!isRacing(state) || builtIn === expect) return builtIn
   const due = isSettled && !isStuck ? [...always, ...atEnd] : always
   const expectedFirst = due.includes(expect) ? [expect, ...due] : due

@@ -1,7 +1,7 @@
 /** The result of an application check, as plain data. */
 
 import type { SourceLine } from '../sourceLine.ts'
-import type { LocalizableText } from '../text/localizableText.ts'
+import { joined, type LocalizableText } from '../text/localizableText.ts'
 import type { Race } from './race.ts'
 
 export interface PlacedText {
@@ -29,6 +29,8 @@ export type AppVerdict =
       readonly kind: 'gaveUp'
       readonly reason: LocalizableText
       readonly advice: readonly LocalizableText[]
+      /** Set if the search has finished without a violation, but has left these things out. */
+      readonly gaps?: readonly PlacedText[]
       readonly race: Race | null
     }
   /** It has a race only if the order may matter. */
@@ -47,6 +49,9 @@ export interface ReplayPath {
     | `begin ${number}`
     | 'storedTimes'
     | `due ${string}`
+    | `random ${number} ${string}`
+    | 'stoppedClock'
+    | 'looseClock'
   )[]
   readonly path: readonly number[]
 }
@@ -77,4 +82,8 @@ export function isExpected({ expect, verdict }: AppResult): boolean {
   return verdict.kind === 'violated'
     ? [verdict.kind, verdict.invariant].includes(expect)
     : verdict.kind === 'held' && expect === 'held'
+}
+
+export function prefixPlace({ text, place }: PlacedText): LocalizableText {
+  return place === null ? text : joined([`${place.file}:${place.line}`, text], ': ')
 }

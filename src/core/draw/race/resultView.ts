@@ -1,5 +1,11 @@
 /** Shows the result of an application check. */
-import { type AppResult, type AppVerdict, isExpected, type PlacedText } from '../../base/app/appResult.ts'
+import {
+  type AppResult,
+  type AppVerdict,
+  isExpected,
+  type PlacedText,
+  prefixPlace,
+} from '../../base/app/appResult.ts'
 import type { Race } from '../../base/app/race.ts'
 import {
   counted,
@@ -26,8 +32,11 @@ export function showResult(result: AppResult): View[] {
       return [headline, ...showRace(verdict.race), ...warnings]
     }
     case 'gaveUp': {
-      const advice = listUnder(' ', label('advice'), 'dim', verdict.advice)
-      return [headline, ...showRace(verdict.race), ...(advice.length === 0 ? [] : [tabulate(advice)])]
+      const rows = [
+        ...listUnder('!', label('gap'), 'warn', (verdict.gaps ?? []).map(prefixPlace)),
+        ...listUnder(' ', label('advice'), 'dim', verdict.advice),
+      ]
+      return [headline, ...showRace(verdict.race), ...(rows.length === 0 ? [] : [tabulate(rows)])]
     }
     case 'error':
       return [headline, ...showRace(verdict.race), showError(verdict)]
@@ -61,7 +70,9 @@ export function describeVerdict(result: AppResult): LocalizableText {
       return coverage?.servers.length ? sentence`${violated} (on ${listed(coverage.servers)})` : violated
     }
     case 'gaveUp':
-      return sentence`the search gave up, because ${verdict.reason}`
+      return verdict.gaps === undefined
+        ? sentence`the search gave up, because ${verdict.reason}`
+        : sentence`no verdict, because ${verdict.reason}`
     case 'error':
       if (!verdict.isUnsupported) return sentence`there is an error in the code`
       return coverage === undefined
@@ -117,8 +128,4 @@ function showRace(race: Race | null): View[] {
 
 function tabulate(rows: readonly (readonly TableCell[])[]): View {
   return { kind: 'table', columns: ['', ''], rows }
-}
-
-function prefixPlace({ text, place }: PlacedText): LocalizableText {
-  return place === null ? text : joined([`${place.file}:${place.line}`, text], ': ')
 }

@@ -9,8 +9,9 @@ import type { VerdictView, View } from '../../base/views/view.ts'
 import { pictureKinds } from '../../draw/pictures/runPicture.ts'
 import { verdictView } from '../../draw/verdict.ts'
 import { earlyTimer } from '../../run/earlyTimer.ts'
-import type { ExploreOptions } from '../../run/explore/exploration.ts'
+import type { Exploration, ExploreOptions } from '../../run/explore/exploration.ts'
 import { explore as exploreModel } from '../../run/explore/explore.ts'
+import { searchWithMoreTimeouts } from '../../run/explore/moreTimeouts.ts'
 import type { Space } from '../../run/explore/space.ts'
 import { SymmetryProblem } from '../../run/explore/symmetry/groups.ts'
 import { routeOf } from '../../run/unhandledMessages.ts'
@@ -27,9 +28,16 @@ import { type Command, noted, type Result, type Session } from '../session.ts'
 import { notesOfBudgets, notesOfChecks, notesOfPasses, notesOfRestarts } from '../strictNotes.ts'
 import { notesOfTime, unhandledNotes, untestedField } from '../untested.ts'
 import { positional } from '../warnings.ts'
+import { withholdPasses, withholdRunPasses } from '../withholdPasses.ts'
 import { countOf, endOf, nearest, oneOf, setting } from '../words.ts'
 import { BUDGET_WORDS, budgetNote, checkByzantineSettings, readBudget, withBudgetErrors } from './budgets.ts'
 import { counterexamplePicture, kindOf } from './showPicture.ts'
+
+interface Search extends Exploration {
+  /** The number of states after each level, if they were counted. */
+  readonly totals: readonly number[]
+  readonly space: Space
+}
 
 const VERDICT_CELLS = {
   held: { ...label('held so far'), tone: 'good' },
@@ -45,7 +53,9 @@ export const check: Command = {
   example: 'check AC1',
   run(session, words) {
     const properties = propertiesOf(session, words)
-    const verdicts = properties.map((property) => verdictSoFar(session.current, property))
+    const judged = properties.map((property) => verdictSoFar(session.current, property))
+    const notes = notesOfChecks(session.current, judged)
+    const verdicts = withholdRunPasses(judged, notes)
     const isListed = ({ kind }: (typeof verdicts)[number], i: number): boolean =>
       words.length > 0 || kind !== 'held' || properties[i]!.quiet !== true
     const rows = verdicts
@@ -63,7 +73,7 @@ export const check: Command = {
       view,
       note: null,
       ...checkCautions(session.current, verdicts),
-      ...untestedField(notesOfChecks(session.current, verdicts)),
+      ...untestedField(notes),
       ...(words.length === 0 && otherProperties(unlisted, unchecked)),
       ...(early !== null &&
         noted(sentence`step ${early} fires a timer early, but this protocol assumes accurate timeouts`)),
@@ -95,7 +105,8 @@ export const explore: Command = {
     'may-crash=NODE,...': 'The nodes that may crash. Default: all.',
     'drops=N|any': 'Lost messages. With `network=set`, the default is `any`.',
     'dups=N': 'Duplicated messages.',
-    'timeouts=N|any': 'Timers that fire. Default: 3, or `any` with `timing=synchronous`.',
+    'timeouts=N|any':
+      'Timers that fire. Default: 3, or `any` with `timing=synchronous`. In a protocol of your own, the default grows while it cuts a run short, for up to 200,000 more states.',
     'partitions=N':
       'Network partitions. In a search, a partition only delays messages, so losing one takes `drops`.',
     'pauses=N': 'Process pauses.',
@@ -125,12 +136,8 @@ export const explore: Command = {
     const properties = usesDefault ? safety.map(({ name }) => name) : requestedProperties(session, words)
     const options = readOptions(session, words, budgets)
     const shown = words.map(setting).findLast((set) => set?.name === 'show')
-    const totals: number[] | null = shown?.value.text === 'levels' ? [] : null
-    const counting = totals && {
-      onLevel: (depth: number, states: number) =>
-        void totals.splice(depth - 1, Number.POSITIVE_INFINITY, states),
-    }
-    const kind = shown && !counting ? kindOf(session, shown.value) : null
+    const isCounting = shown?.value.text === 'levels'
+    const kind = shown && !isCounting ? kindOf(session, shown.value) : null
     const { onlooker } = session
     const watched = onlooker !== null && {
       maxBytes: onlooker.maxBytes,
@@ -139,34 +146,41 @@ export const explore: Command = {
     }
     const from = session.world
     const run = keep(session)
-    const helpers = !counting && run && onlooker?.helpers?.(run, { ...options, properties })
     const column = words.find((word) => setting(word)?.name === 'symmetry')?.column ?? 0
-    let space: Space | undefined
+    const search = (given: ExploreOptions): Search => {
+      const totals: number[] = []
+      const onLevel = (depth: number, states: number): void =>
+        void totals.splice(depth - 1, Number.POSITIVE_INFINITY, states)
+      const helpers = !isCounting && run && onlooker?.helpers?.(run, { ...given, properties })
+      let space: Space | undefined
+      const exploration = exploreModel(model, {
+        ...given,
+        ...watched,
+        ...(isCounting && { onLevel }),
+        ...(helpers && { helpers }),
+        properties,
+        from,
+        onSpace: (last) => {
+          space = last
+        },
+      })
+      return { ...exploration, totals, space: space! }
+    }
     try {
-      const { verdicts, symmetry, distinct } = withBudgetErrors(words, () =>
-        exploreModel(model, {
-          ...options,
-          ...watched,
-          ...counting,
-          ...(helpers && { helpers }),
-          properties,
-          from,
-          onSpace: (last) => {
-            space = last
-          },
-        }),
+      const { verdicts, symmetry, distinct, totals, space } = withBudgetErrors(words, () =>
+        searchWithMoreTimeouts(model, options, search),
       )
       const hasPassed = verdicts.every((verdict) => verdict.kind === 'held')
       const found = resultOf(session, verdicts, options.budgets?.mayCrash)
       const untested = [
-        ...unhandledNotes(model, space!.parcels.all().map(routeOf)),
-        ...(hasPassed ? notesOfTime(model, space!, options.budgets) : []),
-        ...(hasPassed && model.protocol.strict ? notesOfBudgets(space!.budgets) : []),
+        ...unhandledNotes(model, space.parcels.all().map(routeOf)),
+        ...(hasPassed ? notesOfTime(model, space, options.budgets) : []),
+        ...(hasPassed && model.protocol.strict ? notesOfBudgets(space.budgets) : []),
         ...(found.untested ?? []),
-        ...describeSpentTimeouts(verdicts, space!.budgets.timeouts, options.budgets?.timeouts !== undefined),
+        ...describeSpentTimeouts(verdicts, space.budgets.timeouts),
       ]
       const levels =
-        totals && [...new Set([...totals, distinct])].map((total, i, all) => total - (all[i - 1] ?? 0))
+        isCounting && [...new Set([...totals, distinct])].map((total, i, all) => total - (all[i - 1] ?? 0))
       const picture = levels ? levelsTable(levels) : kind && counterexamplePicture(session, kind, verdicts)
       const parts = found.view?.kind === 'stack' ? found.view.views : [found.view!]
       const view: View | null = picture ? { kind: 'stack', views: [...parts, picture] } : found.view
@@ -249,9 +263,11 @@ export function readOptions(
 /** Builds a command result from the verdicts of a search or run that started in the current state. */
 export function resultOf(
   session: Session,
-  verdicts: readonly Verdict<Choice>[],
+  judged: readonly Verdict<Choice>[],
   mayCrash?: readonly string[],
 ): Result {
+  const notes = notesOfPasses(session.current, judged)
+  const verdicts = withholdPasses(judged, notes)
   const views = verdicts.map((verdict): VerdictView => {
     const token = verdict.kind === 'broken' ? session.token(verdict.trace) : undefined
     const stage = { model: session.current.model, from: session.world, ...(token !== undefined && { token }) }
@@ -260,7 +276,7 @@ export function resultOf(
   const restarts = verdicts.flatMap((one) =>
     one.kind === 'broken' ? notesOfRestarts(session.current.model, session.world, one, mayCrash) : [],
   )
-  const untested = [...restarts, ...notesOfPasses(session.current, verdicts)]
+  const untested = [...restarts, ...notes]
   return { ...resultOfViews(views), found: verdicts, ...untestedField(untested) }
 }
 

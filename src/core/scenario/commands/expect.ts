@@ -12,6 +12,7 @@ import { type Command, NOTHING, type Result, type Run, type Session } from '../s
 import { notesOfChecks } from '../strictNotes.ts'
 import { untestedField } from '../untested.ts'
 import type { Warning } from '../warnings.ts'
+import { withholdRunPasses } from '../withholdPasses.ts'
 import { endOf, jsonOf, nearest, oneOf, setting, textsOf } from '../words.ts'
 import { propertiesOf, propertyNames } from './checkAndExplore.ts'
 
@@ -151,17 +152,19 @@ function isTypoOf(text: string, known: string): boolean {
 }
 
 function expectProperties(session: Session, words: readonly Word[]): Result {
-  const verdicts = propertiesOf(session, words).map((property) => verdictSoFar(session.current, property))
+  const judged = propertiesOf(session, words).map((property) => verdictSoFar(session.current, property))
+  const notes = notesOfChecks(session.current, judged)
+  const verdicts = withholdRunPasses(judged, notes)
   const broken = verdicts.find(({ kind }) => kind === 'broken')
   const line = textsOf(words).join(' ')
   if (broken !== undefined) return reportFailed(line, `${broken.property} is violated: ${broken.why}`)
   const unknown = verdicts.find(({ kind }) => kind === 'gaveUp')
-  if (unknown === undefined)
-    return { ...reportHeld(line), ...untestedField(notesOfChecks(session.current, verdicts)) }
+  if (unknown === undefined) return { ...reportHeld(line), ...untestedField(notes) }
   const note = `no verdict on ${line}: ${unknown.why}`
   return {
     view: linesView(toned('warn', note)),
     note,
+    ...untestedField(notes),
     verdicts: [{ property: line, kind: 'gaveUp', steps: null }],
   }
 }

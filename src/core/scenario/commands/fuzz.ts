@@ -2,19 +2,29 @@
 
 import { counted, joined, type LocalizableText, prose, sentence } from '../../base/text/localizableText.ts'
 import type { Verdict } from '../../base/verdict.ts'
+import type { VerdictView } from '../../base/views/view.ts'
 import { verdictView } from '../../draw/verdict.ts'
 import { dueInOrder } from '../../run/due.ts'
 import { DEFAULT_SEEDS, type Finding, type FuzzOptions, fuzz as fuzzModel } from '../../run/fuzz/fuzz.ts'
 import type { LostRun } from '../../run/fuzz/fuzzRuns.ts'
 import type { SwarmLimits } from '../../run/fuzz/swarm.ts'
+import type { Note } from '../../run/passNotes.ts'
 import { FUZZ_STRATEGIES, type FuzzStrategy } from '../../run/simulate/faultPlan.ts'
 import type { Choice } from '../../world/choice.ts'
-import { describeExceptions, explainViolations, findTolerance, restrictOptions } from '../faultModel.ts'
+import type { Tolerance } from '../../world/tolerance.ts'
+import {
+  describeExceptions,
+  explainViolations,
+  findTolerance,
+  listTolerances,
+  restrictOptions,
+} from '../faultModel.ts'
 import { ScenarioProblem, type Word } from '../problem.ts'
 import { keep } from '../replayRun.ts'
-import { type Command, noted, type Session } from '../session.ts'
+import { type Command, noted, type Result, type Session } from '../session.ts'
 import { notesOfPasses, notesOfRestarts } from '../strictNotes.ts'
 import { unhandledNotes, untestedField } from '../untested.ts'
+import { withholdPasses } from '../withholdPasses.ts'
 import { countOf, millisOf, nearest, oneOf, setting } from '../words.ts'
 import { checkByzantineSettings } from './budgets.ts'
 import { propertyNames, requestedProperties, resultOfViews } from './checkAndExplore.ts'
@@ -54,48 +64,28 @@ export const fuzz: Command = {
     'lies=CHANCE': 'The probability that a message from a Byzantine node is a lie. Default: up to 100%.',
     'drift=CHANCE': 'How much faster or slower a clock may run. Default: up to 1%.',
     'delay=TIME': 'The longest delay of a message. Default: 100 ms.',
-    'tolerated=yes': 'Tests only the faults and properties that the protocol promises to tolerate.',
+    'tolerated=yes':
+      'Tests only the faults and properties that the protocol promises to tolerate, under each declaration that fits.',
   },
   details: [
     'A synchronous protocol gets none of these faults by default, and `strategy=rounds` has higher limits for crashes, partitions and pauses.',
   ],
   run(session, words) {
     const properties = requestedProperties(session, words)
-    const { model } = session.current
-    const { onlooker } = session
-    const watched = onlooker !== null && {
-      onProgress: (seen: { runs: number; broken: number }) => onlooker.seen({ kind: 'fuzz', ...seen }),
-    }
-    const tolerance = findTolerance(model)
     const { isTolerated, ...given } = { ...optionsOf(session, words), properties }
-    const options = isTolerated && tolerance ? restrictOptions(model, tolerance, given) : given
-    const crew = pooledRuns(session, options, workersOf(words))
-    const { verdicts, findings, lost, unhandled } = fuzzModel(model, { ...options, ...watched, ...crew })
-    const views = verdicts.map((verdict) => viewOf(session, verdict, findings))
-    const notes = [
-      ...findings.map((one) => noteOf(one, options.shrink !== false)),
-      ...(lost === null ? [] : [nextStep(lost)]),
-    ]
-    const untested = [
-      ...unhandledNotes(model, unhandled ?? []),
-      ...findings.flatMap((one) => notesOfRestarts(one.model, one.from, one, options.limits?.mayCrash)),
-      ...notesOfPasses(session.current, verdicts),
-    ]
-    if (tolerance !== null) {
-      const omitted = properties.filter((name) => !options.properties?.includes(name))
-      // A declaration says nothing about a variant with other rules.
-      const violated = session.current.origin.rules.length > 0 ? [] : findings.map(({ property }) => property)
-      untested.push(
-        ...describeExceptions(model, tolerance, omitted),
-        ...explainViolations(model, tolerance, options, violated),
+    const { model } = session.current
+    if (!isTolerated)
+      return runSeries(
+        session,
+        [{ options: given, tolerance: findTolerance(model) }],
+        given,
+        workersOf(words),
       )
-    }
-    return {
-      ...resultOfViews(views),
-      found: verdicts,
-      ...untestedField(untested),
-      ...(notes.length > 0 && noted(joined(notes, '; '))),
-    }
+    const series = listTolerances(model).map((tolerance) => ({
+      options: restrictOptions(model, tolerance, given),
+      tolerance,
+    }))
+    return runSeries(session, series, given, workersOf(words))
   },
   complete: (session, before) => [
     ...propertyNames(session).filter((name) => !before.includes(name)),
@@ -116,6 +106,62 @@ export const fuzz: Command = {
     'workers=2',
     'tolerated=yes',
   ],
+}
+
+interface Series {
+  readonly options: FuzzOptions
+  readonly tolerance: Tolerance | null
+}
+
+/** Runs one series after another, until one doesn't pass. */
+function runSeries(session: Session, series: readonly Series[], given: FuzzOptions, workers: number): Result {
+  const { onlooker, current } = session
+  const { model } = current
+  const watched = onlooker !== null && {
+    onProgress: (seen: { runs: number; broken: number }) => onlooker.seen({ kind: 'fuzz', ...seen }),
+  }
+  const found: Verdict<Choice>[] = []
+  const views: VerdictView[] = []
+  const notes: LocalizableText[] = []
+  const untested: Note[] = []
+  for (const { options, tolerance } of series) {
+    const crew = pooledRuns(session, options, workers)
+    const {
+      verdicts: judged,
+      findings,
+      lost,
+      unhandled,
+    } = fuzzModel(model, { ...options, ...watched, ...crew })
+    const ofPasses = notesOfPasses(current, judged)
+    const verdicts = withholdPasses(judged, ofPasses)
+    found.push(...verdicts)
+    views.push(...verdicts.map((verdict) => viewOf(session, verdict, findings)))
+    notes.push(
+      ...findings.map((one) => noteOf(one, options.shrink !== false)),
+      ...(lost === null ? [] : [nextStep(lost)]),
+    )
+    untested.push(
+      ...unhandledNotes(model, unhandled ?? []),
+      ...findings.flatMap((one) => notesOfRestarts(one.model, one.from, one, options.limits?.mayCrash)),
+      ...ofPasses,
+    )
+    if (tolerance !== null) {
+      const omitted = given.properties!.filter((name) => !options.properties?.includes(name))
+      // A declaration says nothing about a variant with other rules.
+      const violated = current.origin.rules.length > 0 ? [] : findings.map(({ property }) => property)
+      untested.push(
+        ...describeExceptions(model, tolerance, omitted),
+        ...explainViolations(model, tolerance, options, violated),
+      )
+    }
+    if (verdicts.some(({ kind }) => kind !== 'held')) break
+  }
+  return {
+    ...resultOfViews(views),
+    found,
+    ...untestedField(untested),
+    ...(notes.length > 0 && noted(joined(notes, '; '))),
+  }
 }
 
 /** The maximum number of workers. More would use extra memory without making the fuzzer faster. */

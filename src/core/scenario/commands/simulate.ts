@@ -12,6 +12,7 @@ import {
 import { linesView, plain, type View } from '../../base/views/view.ts'
 import { dueInOrder } from '../../run/due.ts'
 import { randomRequests } from '../../run/fuzz/swarm.ts'
+import { markDoubts } from '../../run/passNotes.ts'
 import { simulate as simulateModel } from '../../run/simulate/simulate.ts'
 import type { SimulateOptions } from '../../run/simulate/simulator.ts'
 import type { StepRecord } from '../../world/draft.ts'
@@ -98,7 +99,7 @@ export const simulate: Command = {
     return {
       ...result,
       view,
-      untested: [...untested, ...tooLate, ...(result.untested ?? [])],
+      untested: [...markDoubts('idle-option', ...untested, ...tooLate), ...(result.untested ?? [])],
       ...noted(sentence`seed ${options.seed}`),
     }
   },

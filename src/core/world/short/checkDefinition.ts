@@ -1,5 +1,7 @@
 /** Rejects the fields of a short definition that are misspelled or have the wrong form. */
+
 import { isRecord } from '../../base/collections.ts'
+import { DESIGN_GAPS } from '../../base/doubts.ts'
 import { ownValue } from '../../base/ownValue.ts'
 import { NODE_FIELDS } from '../../node/node.ts'
 import { requireKnownFields, suggestion } from '../../node/strictData.ts'
@@ -21,6 +23,7 @@ export const PROTOCOL_FIELDS = Object.keys({
   eventually: 0,
   strict: 0,
   tolerates: 0,
+  accept: 0,
   load: 0,
   situations: 0,
   lies: 0,
@@ -46,6 +49,9 @@ export function checkDefinition(definition: ShortDefinition): void {
   requireForm('roles', isRecord(roles) || typeof roles === 'function', 'roles: { server, client }')
   requireForm('cluster', cluster === undefined || Array.isArray(cluster), "cluster: ['server1', 'server2']")
   requireForm('strict', strict === undefined || typeof strict === 'boolean', 'strict: false')
+  const { accept = [] } = definition
+  const isKnown = Array.isArray(accept) && accept.every((gap) => DESIGN_GAPS.includes(gap))
+  requireForm('accept', isKnown, `accept: [${DESIGN_GAPS.map((gap) => `'${gap}'`).join(', ')}]`)
   requireForm('params', isRecord(params), 'params: { retries: 2 }')
   for (const [parameter, value] of Object.entries(params)) {
     if (!isRecord(value)) continue

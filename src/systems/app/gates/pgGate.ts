@@ -243,7 +243,7 @@ export function gatePgPool(activity: Activity, prototype: object): void {
       function (client: Client, listener, error) {
         const isKept = !error && !client._ending && getCaller()?.role === 'actor'
         const leftover = isKept ? holdings.get(client)?.describeLeftover() : null
-        if (leftover) activity.warn(leftover)
+        if (leftover) activity.warn('leftover', leftover)
         return release.call(this, client, listener, error)
       },
   )

@@ -133,7 +133,7 @@ export function gateRedisClient(activity: Activity, prototype: object): void {
 
         const isRequest = getCaller()?.role === 'actor'
         if (isRequest && databases.add(this.options.namedDb ?? '0').size > 1)
-          activity.warn(describeConflict('db'))
+          activity.warn('addresses', describeConflict('db'))
         const name = command.name.toLowerCase()
         if (pipeline !== undefined && name === 'multi') transactions.set(pipeline, [])
         const batch = (pipeline && transactions.get(pipeline)) ?? []

@@ -32,7 +32,9 @@ export interface ActorHooks {
   hold(actor: Actor, call: Call): Promise<unknown>
   startTimer(actor: Actor, request: TimerRequest): Timer
   readOffset(actor: Actor): number
-  noteRandom(): void
+  /** `place` is null for a call in a package. `isJitter` means that a timer has followed, before any call. */
+  noteRandom(place: SourceLine | null, isJitter: boolean): void
+  failAssertion(actor: Actor, text: string): void
   noteLostRace(actor: Actor): void
   noteLog(actor: Actor, text: string): void
   noteError(actor: Actor, error: unknown): void
@@ -43,6 +45,8 @@ const FRACTIONS = 2 ** 32
 
 /** An actor is also the `Caller` of its code, so the gates and the virtual timers reach the run through it. */
 export class Actor implements Caller {
+  /** The line of its last `Math.random()`, until it makes a call. */
+  private latestDraw: SourceLine | null = null
   readonly role = 'actor'
   readonly history = new History()
   borrowing = 0
@@ -90,10 +94,12 @@ export class Actor implements Caller {
   }
 
   submit(call: Call): Promise<unknown> {
+    this.latestDraw = null
     return this.hooks.hold(this, call)
   }
 
   startTimer(request: TimerRequest): Timer {
+    if (this.latestDraw !== null) this.hooks.noteRandom(this.latestDraw, true)
     return this.hooks.startTimer(this, request)
   }
 
@@ -101,8 +107,13 @@ export class Actor implements Caller {
     return this.hooks.readOffset(this)
   }
 
-  drawFraction(): number {
-    this.hooks.noteRandom()
+  failAssertion(text: string): void {
+    this.hooks.failAssertion(this, text)
+  }
+
+  drawFraction(place: SourceLine | null): number {
+    this.latestDraw = place
+    this.hooks.noteRandom(place, false)
     return this.random.integer(0, FRACTIONS - 1) / FRACTIONS
   }
 

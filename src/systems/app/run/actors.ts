@@ -44,8 +44,16 @@ export class Actors {
       noteLostRace: (actor) => {
         if (actor.repliedAt === run.step && !this.hasOpenCall(actor)) actor.hasReturnedEarly = false
       },
-      noteRandom() {
+      noteRandom(place, isJitter) {
         run.context.usesRandom = true
+        const key = JSON.stringify(place)
+        if (place !== null && (isJitter || !run.context.draws.has(key)))
+          run.context.draws.set(key, { place, isJitter })
+      },
+      failAssertion(actor, text) {
+        if (actor.process.state !== 'running') return
+        run.hasFailedAssertion = true
+        run.record(actor, run.locate(actor), { kind: 'log', text })
       },
       noteLog(actor, text) {
         if (actor.process.state === 'running') run.record(actor, run.locate(actor), { kind: 'log', text })

@@ -1,6 +1,6 @@
 /** Plays one schedule from the initial data, and checks its invariants. `playPhase` has the main loop. */
 import { countFaults } from '../../../core/app/check/faultWords.ts'
-import { NEVER_STUCK, SETUP } from '../../../core/app/check/readCheck.ts'
+import { ASSERTION, NEVER_STUCK, SETUP } from '../../../core/app/check/readCheck.ts'
 import type { Race, Reading } from '../../../core/base/app/race.ts'
 import { data, grouped, sentence } from '../../../core/base/text/localizableText.ts'
 import type { Actor } from './actor.ts'
@@ -186,6 +186,7 @@ class SchedulePlayer {
   /** Checks the invariants in `always`, unless nothing has changed or an earlier run has checked this state. */
   private async checkAlways(): Promise<Race | null> {
     const { run } = this.parts
+    if (run.hasFailedAssertion) return this.conclude(ASSERTION)
     if (!run.hasChanged || !run.chooser.isNew) return null
     run.hasChanged = false
     for (const name of run.check.always) {

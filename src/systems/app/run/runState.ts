@@ -41,6 +41,8 @@ export class CheckContext {
   readonly workerErrors = new Map<string, string>()
   /** The actors that have returned while one of their calls was pending, which suggests a missing `await`. */
   readonly returnedEarly = new Set<string>()
+  /** The application's own calls of `Math.random`, by their places as text. */
+  readonly draws = new Map<string, { readonly place: SourceLine; readonly isJitter: boolean }>()
   /** Set once `findHousekeeping` has finished. */
   isHousekeepingKnown = false
   /** Whether the latest run has filled a server's cache. No later run would behave like it, so it is discarded. */
@@ -72,6 +74,7 @@ export class RunState {
   step = 0
   /** Whether `checkAlways` must run again. Set by a commit, a crash, a result, time, or code in a shared process. */
   hasChanged = true
+  hasFailedAssertion = false
   /** Finds the line that an actor is running. That is slow, so it returns null unless `watchLines` has replaced it. */
   locate: (actor: Actor) => SourceLine | null = () => null
   /** A cache, from which `noteChange` evicts a server. */

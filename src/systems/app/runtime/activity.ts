@@ -1,4 +1,6 @@
 /** The migration or check that is under way. There is at most one, because the gates patch the whole Node process. */
+
+import type { PlacedDoubt } from '../../../core/app/check/concludePass.ts'
 import type { PlacedText } from '../../../core/base/app/appResult.ts'
 import type { SourceLine } from '../../../core/base/sourceLine.ts'
 import { type LocalizableText, sentence } from '../../../core/base/text/localizableText.ts'
@@ -20,7 +22,7 @@ export class Activity {
   /** The sockets that belong to gated drivers. The guard lets their writes through. */
   readonly gatedSockets = new WeakSet<object>()
   /** The notes of a pass, by their texts: the warnings of the gates, and the cases that the schedules have left out. */
-  readonly warnings = new Map<string, PlacedText>()
+  readonly warnings = new Map<string, PlacedDoubt>()
   readonly omissions = new Map<string, LocalizableText>()
   /** The first problem that `stop` was given. Only the search clears it, in order to replay the run. */
   problem: Problem | null = null
@@ -40,8 +42,8 @@ export class Activity {
     return new Error(text.text)
   }
 
-  warn(text: LocalizableText): void {
-    if (!this.warnings.has(text.text)) this.warnings.set(text.text, { text, place: this.findLine() })
+  warn(kind: PlacedDoubt['kind'], text: LocalizableText): void {
+    if (!this.warnings.has(text.text)) this.warnings.set(text.text, { kind, text, place: this.findLine() })
   }
 
   assume(text: LocalizableText): void {

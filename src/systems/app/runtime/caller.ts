@@ -1,6 +1,7 @@
 /** Tracks whose code is running. Node's async context follows a request through its ORM, its pool and its driver. */
 import { AsyncLocalStorage } from 'node:async_hooks'
 import type { Reading } from '../../../core/base/app/race.ts'
+import type { SourceLine } from '../../../core/base/sourceLine.ts'
 import type { Call, Choose } from './call.ts'
 import type { Connections } from './connections.ts'
 import type { Timer, TimerRequest } from './timer.ts'
@@ -32,7 +33,9 @@ export interface Caller {
   startTimer?(request: TimerRequest): Timer
   /** Returns how far its clock is ahead of the real one. */
   readOffset?(): number
-  drawFraction?(): number
+  /** `place` is null for a call in a package. */
+  drawFraction?(place: SourceLine | null): number
+  failAssertion?(text: string): void
   noteReading?(reading: Reading): void
   noteLog?(text: string): void
   /** Reports an error that a worker survives. */

@@ -4,7 +4,7 @@ import { syncBuiltinESMExports } from 'node:module'
 import { basename } from 'node:path'
 import timers from 'node:timers'
 import timerPromises from 'node:timers/promises'
-import { promisify } from 'node:util'
+import { format, promisify } from 'node:util'
 import { data, sentence } from '../../../core/base/text/localizableText.ts'
 import type { Activity } from './activity.ts'
 import { getCaller } from './caller.ts'
@@ -18,7 +18,7 @@ import { watchImmediates } from './watchScheduling.ts'
 /** Node fires a longer timer at once. */
 const MAX_DELAY_MS = 2 ** 31 - 1
 
-/** Patches timers, clocks and `Math.random` to delegate to the current `Caller`, until the activity ends. */
+/** Patches timers, clocks, `Math.random` and `console.assert` to delegate to the current `Caller`, until the activity ends. */
 export function virtualizeTime(activity: Activity): void {
   const { patches } = activity
   // This is undone last, once the modules have their own functions back.
@@ -43,6 +43,11 @@ export function virtualizeTime(activity: Activity): void {
   syncBuiltinESMExports()
 
   patches.replace<() => number>(Math, 'random', (original) => virtualizeRandom(activity, original))
+  patches.replace<Method>(console, 'assert', (original) => (holds, ...parts) => {
+    const caller = getCaller()
+    if (caller?.failAssertion === undefined) original(holds, ...parts)
+    else if (!holds) caller.failAssertion(format('Assertion failed', ...parts))
+  })
 }
 
 /** Makes a pass say that the timers of an origin weren't tried between other steps. */
@@ -66,8 +71,9 @@ export function sleep(ms = 0, value?: unknown): Promise<unknown> {
 function virtualizeRandom({ sources }: Activity, original: () => number): () => number {
   return function random() {
     const caller = getCaller()
-    const isLasting = caller?.process?.loaded === null && sources.locate(findCallSite(random)) === null
-    return isLasting ? original() : (caller?.drawFraction?.() ?? original())
+    const place = sources.locate(findCallSite(random))
+    const isLasting = caller?.process?.loaded === null && place === null
+    return isLasting ? original() : (caller?.drawFraction?.(place) ?? original())
   }
 }
 

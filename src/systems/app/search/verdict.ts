@@ -1,8 +1,9 @@
 /** Turns the finding of a search into the verdict that the user reads. A pass always states its bound. */
 import process from 'node:process'
+import { concludePass, type PlacedDoubt } from '../../../core/app/check/concludePass.ts'
 import { quoteValue } from '../../../core/app/replay/describeCall.ts'
 import { groupResults, listAllowedFaults, listOmissions } from '../../../core/app/search/scope.ts'
-import type { AppVerdict, Coverage, PlacedText } from '../../../core/base/app/appResult.ts'
+import type { AppVerdict, Coverage } from '../../../core/base/app/appResult.ts'
 import type { Race } from '../../../core/base/app/race.ts'
 import { sum } from '../../../core/base/collections.ts'
 import {
@@ -137,31 +138,42 @@ function reportPass(context: CheckContext, { schedules, servers }: Coverage, tot
   ]
   const listResults = (request: string): LocalizableText[] =>
     [...(context.results.get(request)?.values() ?? [])].sort((a, b) => (a.text < b.text ? -1 : 1))
-  return {
+  const pass = {
     kind: 'held',
     invariants: [...check.always, ...check.atEnd],
     tried: joined([joined(tried), ...beyond], '; '),
     results: groupResults(requests, listResults),
     assumptions: assumptions.filter((assumption) => assumption !== false),
-    warnings: [...context.activity.warnings.values(), ...listWarnings(context, requests)],
-  }
+  } as const
+  return concludePass(
+    pass,
+    [...context.activity.warnings.values(), ...listDoubts(context, requests)],
+    check.accept,
+  )
 }
 
-function listWarnings(
-  { actorsWithCalls, returnedEarly, workerErrors }: CheckContext,
+function listDoubts(
+  { actorsWithCalls, returnedEarly, workerErrors, draws }: CheckContext,
   requests: readonly string[],
-): PlacedText[] {
-  const texts = [
+): PlacedDoubt[] {
+  const doubt = (kind: PlacedDoubt['kind'], text: LocalizableText): PlacedDoubt => ({
+    kind,
+    text,
+    place: null,
+  })
+  const random = sentence`real servers get only one sequence of Math.random(); choose with oneOf in a fakeApi, or make an id with randomUUID`
+  return [
     ...requests
       .filter((name) => !actorsWithCalls.has(name))
-      .map((name) => sentence`${data(name)} never makes a call`),
-    ...Array.from(returnedEarly, describeMissingAwait),
-    ...Array.from(
-      workerErrors,
-      ([name, error]) => sentence`the worker ${data(name)} can throw ${data(error)}`,
+      .map((name) => doubt('idle-actor', sentence`${data(name)} never makes a call`)),
+    ...Array.from(returnedEarly, (name) => doubt('unawaited', describeMissingAwait(name))),
+    ...Array.from(workerErrors, ([name, error]) =>
+      doubt('uncaught', sentence`the worker ${data(name)} can throw ${data(error)}`),
+    ),
+    ...[...draws.values()].flatMap(({ place, isJitter }) =>
+      isJitter ? [] : { ...doubt('random', random), place },
     ),
   ]
-  return texts.map((text) => ({ text, place: null }))
 }
 
 function describeResult(result: unknown): LocalizableText {

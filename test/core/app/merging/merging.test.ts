@@ -136,5 +136,4 @@ test("a deadline that only an invariant has doesn't hold back a slow call", asyn
   const result = runCheck(app, app.checks[0], { mergeAfter: 0 })
 
   expect(summarize(result)).toBe('Allowed')
-  expect(result.trail.senses).not.toContain('storedTimes')
 })

@@ -102,6 +102,7 @@ export function announceError(client: Emitter, error: unknown): void {
     client.emit('error', error)
   } catch {
     getLoop().warn(
+      'exit',
       sentence`if the connection breaks here, Node exits, because the client's ${data("'error'")} listener throws, exits or has been removed; check ${data('crashes: 1')}`,
     )
   }

@@ -12,13 +12,12 @@ import {
 
 export const REDIS_OPTIONS: OptionNames = {
   accepted: splitWords(`autoResendUnfulfilledCommands commandTimeout enableOfflineQueue keyPrefix lazyConnect
-    maxRetriesPerRequest retryStrategy scripts host port path db
+    maxRetriesPerRequest retryStrategy scripts stringNumbers host port path db
     username password tls family keepAlive noDelay protocol connectionName clientInfoTag disableClientInfo connectTimeout
     disconnectTimeout socketTimeout blockingTimeout blockingTimeoutGrace enableReadyCheck maxLoadingRetryTime readOnly
     autoResubscribe reconnectOnError enableAutoPipelining autoPipeliningIgnoredCommands showFriendlyErrorStack
     maintNotifications maintEndpointType maintRelaxedCommandTimeout maintRelaxedSocketTimeout`),
-  unsimulated:
-    splitWords(`stringNumbers replyMapping monitor offlineQueue commandQueue himportFieldsets Connector
+  unsimulated: splitWords(`replyMapping monitor offlineQueue commandQueue himportFieldsets Connector
     sentinels name role natMap preferredSlaves updateSentinels failoverDetector enableTLSForSentinelMode sentinelTLS
     sentinelUsername sentinelPassword sentinelRetryStrategy sentinelReconnectStrategy sentinelCommandTimeout
     sentinelMaxConnections`),
@@ -87,6 +86,7 @@ export interface RedisConfig {
   readonly maxRetriesPerRequest?: number | null
   readonly retryStrategy?: ((attempts: number) => unknown) | null
   readonly scripts?: { readonly [name: string]: Script }
+  readonly stringNumbers?: boolean
   readonly host?: string | undefined
   readonly port?: number | string | undefined
   readonly db?: number | string | undefined

@@ -160,6 +160,7 @@ export class Pool extends Emitter {
     const idle = this.#free.flatMap((name) => this.#members.get(name) ?? [])
     if (this.#lastReuse === loop.effects && idle.length < this.#members.size)
       loop.warn(
+        'unawaited',
         sentence`the pool ends before it has served an earlier call, which would never finish; is an await missing?`,
       )
     return new SyncPromise((resolve) => {
@@ -278,7 +279,7 @@ export class Pool extends Emitter {
     announce(this, 'release', error, client)
     const isKept = !error && connection.status === 'open' && !this.ending
     const leftover = isKept ? connection.holdings.describeLeftover() : null
-    if (leftover !== null) loop.warn(leftover)
+    if (leftover !== null) loop.warn('leftover', leftover)
     const name = isKept ? connection.name : this.#remove(member)
     connection.status = 'released'
     if (loop.role === 'invariant') return

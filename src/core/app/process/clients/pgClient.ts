@@ -92,6 +92,7 @@ export class Client extends Emitter {
     return reply.finally(() => {
       if (this.#phase === 'new')
         loop.warn(
+          'unawaited',
           sentence`this query would wait forever, because nothing has called ${data('connect()')} on its client`,
         )
       this.#finishConnecting?.()

@@ -57,8 +57,10 @@ export class Connection {
     readonly config: PgConfig,
     readonly findServer: () => number,
   ) {
-    this.limitTime('statement', Number(config.statement_timeout))
-    this.limitTime('lock', Number(config.lock_timeout))
+    for (const word of String(config.options ?? '').match(/(?:\\.|\S)+/g) ?? [])
+      if (word !== '-c') this.configure(`SET ${word.replace(/^(?:-c|--)|\\/g, '')}`)
+    if (config.statement_timeout) this.limitTime('statement', Number(config.statement_timeout))
+    if (config.lock_timeout) this.limitTime('lock', Number(config.lock_timeout))
   }
 
   /** Whether a query is still under way, as after `query_timeout`. */
@@ -116,6 +118,7 @@ export class Connection {
       (error: { code?: string }) => {
         if (!givesUpFirst || error.code !== QUERY_CANCELED) throw error
         loop.warn(
+          'unsimulated',
           sentence`this statement can wait for a lock beyond ${data('query_timeout')}, and would then still run; use ${data('statement_timeout')}`,
         )
         throw new Error('Query read timeout')
@@ -137,6 +140,7 @@ export class Connection {
     claimAddress(server, { host, port, database })
     if (name)
       loop.claim(
+        'unsimulated',
         `statement ${name}`,
         text,
         sentence`two different statements are called "${data(name)}", which fails once they share a connection`,
@@ -148,7 +152,7 @@ export class Connection {
   }
 
   /** Applies a SET that configures a new connection. The simulated server has no settings, so each query carries them. */
-  private prepare(text: string): SyncPromise {
+  private configure(text: string): void {
     const statement = text
       .replace(/\s*=\s*/g, ' = ')
       .replace(/\s+/g, ' ')
@@ -161,6 +165,10 @@ export class Connection {
     else if (limit !== undefined)
       this.limitTime(limit.toLowerCase(), Number(count) * UNIT_MS[unit.toLowerCase()]!)
     else if (!HARMLESS_SETTING.test(setting)) warnUnsimulated(statement)
+  }
+
+  private prepare(text: string): SyncPromise {
+    this.configure(text)
     const loop = getLoop()
     return new SyncPromise((resolve) => {
       const finish = (): void => {

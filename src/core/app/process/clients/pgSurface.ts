@@ -11,12 +11,10 @@ import {
 
 export const PG_OPTIONS: OptionNames = {
   accepted: splitWords(`max poolSize connectionTimeoutMillis query_timeout statement_timeout lock_timeout
-    idle_in_transaction_session_timeout onConnect connectionString host port database
+    idle_in_transaction_session_timeout onConnect options connectionString host port database
     user password ssl sslnegotiation enableChannelBinding scramMaxIterations application_name fallback_application_name
     client_encoding keepAlive keepAliveInitialDelayMillis min idleTimeoutMillis maxUses maxLifetimeSeconds allowExitOnIdle log`),
-  unsimulated: splitWords(
-    'options types binary pipeline replication verify stream connection Client Promise',
-  ),
+  unsimulated: splitWords('types binary pipeline replication verify stream connection Client Promise'),
 }
 
 /** The keys of a query's configuration that have an effect which we don't simulate. */
@@ -46,6 +44,8 @@ export interface PgConfig {
   readonly lock_timeout?: number | string
   readonly idle_in_transaction_session_timeout?: number | string
   readonly onConnect?: (client: object) => unknown
+  /** Settings for the server, as in `-c statement_timeout=5s`. */
+  readonly options?: string
   readonly connectionString?: string
   readonly host?: string | undefined
   readonly port?: number | string | undefined

@@ -76,5 +76,6 @@ export function reportWorkerError(error: unknown): void {
   const loop = getLoop()
   const text = formatValue(error)
   loop.annotate('throw', text)
-  if (!isFromFault(error)) loop.warn(sentence`the worker ${data(loop.actor)} can throw ${data(text)}`)
+  if (!isFromFault(error))
+    loop.warn('uncaught', sentence`the worker ${data(loop.actor)} can throw ${data(text)}`)
 }

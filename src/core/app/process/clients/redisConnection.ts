@@ -144,6 +144,7 @@ export class RedisConnection {
         config.autoResendUnfulfilledCommands !== false &&
         config.maxRetriesPerRequest !== 0,
       onReply,
+      ...(config.stringNumbers && { convert: quoteNumbers }),
       ...(typeof config.commandTimeout === 'number' && { timeoutMessage: 'Command timed out' }),
     })
     this.latest = reply
@@ -254,6 +255,11 @@ export class RedisConnection {
     for (const event of ['close', 'reconnecting']) this.emit(event)
     if (this.name !== null) this.open()
   }
+}
+
+function quoteNumbers(reply: unknown): unknown {
+  if (Array.isArray(reply)) return reply.map(quoteNumbers)
+  return typeof reply === 'number' ? String(reply) : reply
 }
 
 /** Asks `retryStrategy` about the first attempt. Its logs and its jitter are dropped, since no run has made that call. */

@@ -26,6 +26,8 @@ interface CallOptions
   readonly timeoutMessage?: string
   /** Set if the driver reads the arguments no sooner than the next tick. It returns the command as it is by then. */
   readLater?(): Command
+  /** Changes a successful reply, as an option of the driver asks. */
+  convert?(reply: unknown): unknown
 }
 
 /** Returns a promise for the reply. The call only becomes pending here, and the search decides when it arrives. */
@@ -41,6 +43,7 @@ export function sendCall(server: number, command: Command, options: CallOptions 
     onReply,
     timeoutMessage,
     readLater,
+    convert,
   } = options
   const write = (current: Command): string => loop.guard(() => encode(current))
   const limits = {
@@ -67,12 +70,14 @@ export function sendCall(server: number, command: Command, options: CallOptions 
       }
       if (readLater !== undefined && write(readLater()) !== call.command)
         loop.warn(
+          'query-values',
           sentence`the values of this query change while it is under way, and pg may not have read them yet; pass a copy`,
         )
       const message = onReply?.(reply === TIMED_OUT || reply === DISCONNECTED, reply)
       if (typeof message === 'string') return reject(new Error(message))
-      const settle = isRejection(reply) ? reject : resolve
-      settle(readSettlement(reply, loop.findPrototype))
+      const value = readSettlement(reply, loop.findPrototype)
+      if (isRejection(reply)) reject(value)
+      else resolve(convert === undefined ? value : convert(value))
     })
     if (readLater === undefined) return
     loop.ticks.push(

@@ -1,6 +1,6 @@
 /**
  * The one rule of the simulated clients: whatever an application reads from one or passes to one is modeled, is harmless,
- * or is reported by name. Something that the code can run on without gets a warning, and anything else is refused.
+ * or is reported by name. Something that the code can run on without is a gap, and anything else is refused.
  */
 import { data, type LocalizableText, sentence } from '../../../base/text/localizableText.ts'
 import { refuse } from '../../refusal.ts'
@@ -34,7 +34,10 @@ export function splitWords(text: string): readonly string[] {
 }
 
 export function warnUnsimulated(name: string): undefined {
-  getLoop().warn(sentence`${data(name)} isn't simulated, so the real client may behave differently`)
+  getLoop().warn(
+    'unsimulated',
+    sentence`${data(name)} isn't simulated, so the real client may behave differently`,
+  )
 }
 
 export function refuseUse(name: string): never {
@@ -92,6 +95,7 @@ export function claimAddress(server: number, parts: { readonly [part: string]: u
   for (const [part, value] of Object.entries(parts))
     if (value !== undefined && value !== '')
       getLoop().claim(
+        'addresses',
         `${server} ${part}`,
         String(value).replace('127.0.0.1', 'localhost'),
         describeConflict(part),

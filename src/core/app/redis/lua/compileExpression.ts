@@ -73,7 +73,12 @@ function compileNode(node: Expression, scope: Scope): Evaluate {
     case 'BinaryExpression': {
       const operate = BINARY_OPERATORS[node.operator] ?? refuseLua(node.operator)
       const [left, right] = [compileExpression(node.left, scope), compileExpression(node.right, scope)]
-      return (frame) => operate(left(frame), right(frame))
+      const isComparison = /[<>=]/.test(node.operator)
+      return (frame) => {
+        const [a, b] = [left(frame), right(frame)]
+        if (isComparison && typeof a === 'number' && typeof b === 'number') frame.host.noteComparison(a, b)
+        return operate(a, b)
+      }
     }
     case 'LogicalExpression': {
       const [left, right] = [compileExpression(node.left, scope), compileExpression(node.right, scope)]

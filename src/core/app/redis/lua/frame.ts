@@ -5,6 +5,7 @@ import type { LuaValue } from './values.ts'
 
 export interface ScriptHost {
   call(command: readonly string[]): RawReply
+  noteComparison(left: number, right: number): void
   chooseByVersion(current: string, old: string): string
 }
 

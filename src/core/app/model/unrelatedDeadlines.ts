@@ -2,24 +2,24 @@
  * A call may be slower than any sleep, but never outlasts a deadline. So a TTL that has nothing to do with a race could
  * hide it, by keeping a sleep from ending while a call is under way. This finds the sleeps that such a TTL holds back.
  */
-import { findProcessFor } from '../model/actors.ts'
-import { GRAIN_MS, runTrial } from '../model/deadlines.ts'
-import { Draft } from '../model/draft.ts'
-import { type Firing, findNextTimer, identifySolo } from '../model/processMoves.ts'
-import type { Scheduler } from '../model/scheduler.ts'
-import type { AppState, Move } from '../model/state.ts'
-import { hasComparedTimes } from '../model/storedTimes.ts'
+import { findProcessFor } from './actors.ts'
+import { GRAIN_MS, runTrial } from './deadlines.ts'
+import { Draft } from './draft.ts'
+import { type Firing, findNextTimer, identifySolo } from './processMoves.ts'
+import type { AppState, Move } from './state.ts'
+import { hasComparedTimes } from './storedTimes.ts'
+import type { TimeContext } from './timeMoves.ts'
 
 export class UnrelatedDeadlines {
   private readonly answers = new Map<string, boolean>()
 
-  constructor(private readonly scheduler: Scheduler) {}
+  constructor(private readonly scheduler: TimeContext) {}
 
   /** Returns the firings that are missing from a state's `moves`, although nobody would notice the time passing. */
   listHeldBack(state: AppState, moves: readonly Move[]): Firing[] {
     const { check, isTimed } = this.scheduler.model
     const { facts } = state
-    if (!isTimed || check.fastCalls || check.faults.pauses > 0 || facts.values.phase === 'setup') return []
+    if (!isTimed || check.fastCalls || facts.values.phase === 'setup') return []
     if (!moves.some(({ kind }) => kind === 'send' || kind === 'receive' || kind === 'act')) return []
     const lastStart =
       facts.count('beganAt') + ((facts.waiting.length > 0 ? check.startWithinMs : null) ?? Infinity)

@@ -1,0 +1,36 @@
+/** Applies the rule for gaps to a search that has found no violation, on simulated and on real servers. */
+
+import { type AppVerdict, type PlacedText, prefixPlace } from '../../base/app/appResult.ts'
+import { type AppDoubt, isGap } from '../../base/doubts.ts'
+import { data, sentence } from '../../base/text/localizableText.ts'
+
+export interface PlacedDoubt extends PlacedText {
+  readonly kind: AppDoubt
+}
+
+/** Withholds the pass if a gap isn't among those that the check accepts. An accepted one becomes an assumption. */
+export function concludePass(
+  pass: Omit<AppVerdict & { kind: 'held' }, 'warnings'>,
+  doubts: readonly PlacedDoubt[],
+  accept: readonly AppDoubt[],
+): AppVerdict {
+  const strip = ({ text, place }: PlacedText): PlacedText => ({ text, place })
+  const gaps = doubts.filter(({ kind }) => isGap(kind))
+  const open = gaps.filter(({ kind }) => !accept.includes(kind))
+  if (open.length === 0)
+    return {
+      ...pass,
+      assumptions: [...pass.assumptions, ...gaps.map((gap) => sentence`accepted: ${prefixPlace(gap)}`)],
+      warnings: doubts.filter(({ kind }) => !isGap(kind)).map(strip),
+    }
+  const names = [...new Set([...accept, ...open.map(({ kind }) => kind)])].map((name) => `'${name}'`)
+  return {
+    kind: 'gaveUp',
+    reason: sentence`the search left out something that could hide a violation`,
+    advice: [
+      sentence`if you are sure that it can't, add ${data(`accept: [${names.join(', ')}]`)} to the check`,
+    ],
+    gaps: open.map(strip),
+    race: null,
+  }
+}

@@ -1,0 +1,48 @@
+// isolated: the sandbox locks down the process
+// @module-tag full
+/** Tests which values of `Math.random` a search tries. */
+import { expect, test } from 'vitest'
+import { checkText, summarize } from './checkText.ts'
+
+async function check(body, invariant = "ann !== 'bad'") {
+  const [result] = await checkText(`const redis = createRedis()
+    async function run() { await redis.incr('hits'); ${body} }
+    checkApp('random', { requests: { ann: run, bob: run }, atEnd: { Good: ({ ann, bob }) => ${invariant} } })`)
+  return result
+}
+
+test.each([
+  "if (Math.random() < 1e-9) return 'bad'",
+  "const r = Math.random(); if (r > 0.5 && r < 0.5001) return 'bad'",
+  "const r = Math.random(); await redis.get('a'); await sleep(5); if (r > 0.999) return 'bad'",
+  "return ['a', 'b', 'bad', 'c', 'd'][Math.floor(Math.random() * 5)]",
+  "if (Math.floor(Math.random() * 100) === 37) return 'bad'",
+  "await redis.set('score', Math.random()); if (Number(await redis.get('score')) > 0.999) return 'bad'",
+  "const start = Date.now(); await sleep(Math.random() * 1000); if (Date.now() - start > 998) return 'bad'",
+  "return Promise.race([sleep(Math.random() * 100_000, 'good'), sleep(99_900, 'bad')])",
+  "const order = ['a', 'bad'].sort(() => Math.random() - 0.5); return order[0]",
+])('the search finds the value that breaks %s', async (body) => {
+  expect(summarize(await check(body))).toBe('Good')
+})
+
+test.each([
+  ['Math.floor(Math.random() * 4)', 'Good'],
+  ['Math.floor(Math.random() * 10_000)', 'Good'],
+  ['Math.random().toString(36).slice(2)', 'held'],
+  ['Math.random()', 'held'],
+  ["Array.from({ length: 12 }, () => '0123456789abcdef'[Math.floor(Math.random() * 16)]).join('')", 'held'],
+])('two draws of %s collide only if it has few values', async (value, verdict) => {
+  expect(summarize(await check(`return ${value}`, 'ann !== bob'))).toBe(verdict)
+})
+
+test('jitter that can change nothing costs no states', async () => {
+  const [plain, jittered] = [await check('await sleep(50)'), await check('await sleep(Math.random() * 100)')]
+  expect([jittered.verdict.kind, jittered.states]).toEqual(['held', plain.states])
+})
+
+test('a pass says where it has tried only the extremes', async () => {
+  const { verdict } = await check("await redis.set('a', 1, 'EX', 60 + Math.floor(Math.random() * 30))")
+  expect(verdict.assumptions.map(({ text }) => text)).toContain(
+    'only the extremes of Math.random() matter at app.ts:2',
+  )
+})
