@@ -3,7 +3,7 @@
  * that could change the verdict, so there is no pass unless the user accepts it by name. A **warning** leaves the verdict
  * true, and says that the test is weak. The manual's `reference/gaps.md` explains each.
  */
-import type { LocalizableText } from './text/localizableText.ts'
+import { data, type LocalizableText } from './text/localizableText.ts'
 
 export const APP_GAPS = [
   'unsimulated',
@@ -49,11 +49,11 @@ export type AppDoubt = AppGap | (typeof APP_WARNINGS)[number]
 export type DesignGap = (typeof DESIGN_GAPS)[number]
 export type DesignDoubt = DesignGap | (typeof DESIGN_WARNINGS)[number]
 
-export interface Doubt<Kind extends string> {
-  readonly kind: Kind
-  readonly text: LocalizableText
-}
-
 export function isGap(kind: AppDoubt | DesignDoubt): boolean {
   return [...APP_GAPS, ...DESIGN_GAPS].some((gap) => gap === kind)
+}
+
+/** Returns the option that accepts these gaps, as the user would write it. */
+export function quoteAccept(gaps: readonly string[]): LocalizableText {
+  return data(`accept: [${Array.from(new Set(gaps), (gap) => `'${gap}'`).join(', ')}]`)
 }

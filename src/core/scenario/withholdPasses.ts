@@ -1,6 +1,6 @@
 /** Applies the rule for gaps to the verdicts on a design: no property holds while one is open. */
-import { isGap } from '../base/doubts.ts'
-import { data, sentence } from '../base/text/localizableText.ts'
+import { isGap, quoteAccept } from '../base/doubts.ts'
+import { sentence } from '../base/text/localizableText.ts'
 import type { Verdict } from '../base/verdict.ts'
 import type { Note } from '../run/passNotes.ts'
 import type { RunVerdict } from './judgeSoFar.ts'
@@ -26,8 +26,7 @@ export function withholdRunPasses(verdicts: readonly RunVerdict[], notes: readon
 }
 
 function describeOpenGaps(notes: readonly Note[]): string | null {
-  const gaps = new Set(notes.flatMap(({ kind }) => (kind !== undefined && isGap(kind) ? `'${kind}'` : [])))
-  if (gaps.size === 0) return null
-  return sentence`a gap could hide a violation; close it, or add ${data(`accept: [${[...gaps].join(', ')}]`)} to the protocol`
-    .text
+  const gaps = notes.flatMap(({ kind }) => (kind !== undefined && isGap(kind) ? kind : []))
+  if (gaps.length === 0) return null
+  return sentence`a gap could hide a violation; close it, or add ${quoteAccept(gaps)} to the protocol`.text
 }

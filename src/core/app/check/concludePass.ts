@@ -1,8 +1,8 @@
 /** Applies the rule for gaps to a search that has found no violation, on simulated and on real servers. */
 
 import { type AppVerdict, type PlacedText, prefixPlace } from '../../base/app/appResult.ts'
-import { type AppDoubt, isGap } from '../../base/doubts.ts'
-import { data, sentence } from '../../base/text/localizableText.ts'
+import { type AppDoubt, isGap, quoteAccept } from '../../base/doubts.ts'
+import { sentence } from '../../base/text/localizableText.ts'
 
 export interface PlacedDoubt extends PlacedText {
   readonly kind: AppDoubt
@@ -23,13 +23,11 @@ export function concludePass(
       assumptions: [...pass.assumptions, ...gaps.map((gap) => sentence`accepted: ${prefixPlace(gap)}`)],
       warnings: doubts.filter(({ kind }) => !isGap(kind)).map(strip),
     }
-  const names = [...new Set([...accept, ...open.map(({ kind }) => kind)])].map((name) => `'${name}'`)
+  const option = quoteAccept([...accept, ...open.map(({ kind }) => kind)])
   return {
     kind: 'gaveUp',
     reason: sentence`the search left out something that could hide a violation`,
-    advice: [
-      sentence`if you are sure that it can't, add ${data(`accept: [${names.join(', ')}]`)} to the check`,
-    ],
+    advice: [sentence`if you are sure that it can't, add ${option} to the check`],
     gaps: open.map(strip),
     race: null,
   }
