@@ -163,7 +163,7 @@ function olderLines(saved: SavedCell, width: number): Line[] {
 const PROSE_WIDTH = 77
 
 function notebookTitle({ title, notebook }: Lesson, width: number): Line[] {
-  const note = notebook?.skipped ? wrapSpans(toned('warn', notebook.skipped), width) : []
+  const note = notebook?.skipped ? wrapSpans(toned('warn', notebook.skipped.text), width) : []
   return [...renderMarkdown(`# ${title}`, width), ...note]
 }
 

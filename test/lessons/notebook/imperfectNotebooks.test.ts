@@ -188,7 +188,9 @@ test('a pasted screenshot of a megabyte is embedded', () => {
 test('one note names the blocks that look like cells, and a lesson of other languages gets none', () => {
   const source = `> ${fence('scenario', 'run').trimEnd().replaceAll('\n', '\n> ')}\n\n${fence('TS id=a', '1')}${fence('js id=b', '1')}${fence('ts', '1')}`
   expect(cellsOf(parse(source)).map(({ id }) => id)).toEqual(['a'])
-  expect(parse(source).notebook.skipped).toMatch(
+  expect(parse(source).notebook.skipped.hasCell).toBe(true)
+  expect(parse(fence('ts', '1')).notebook.skipped.hasCell).toBe(false)
+  expect(parse(source).notebook.skipped.text).toMatch(
     /^3 blocks.*line 1 is inside.*line 8 is marked as JavaScript.*line 11 has no id/,
   )
   expect(parse(fence('js', '1') + fence('text id=a', '1')).notebook.skipped).toBeNull()

@@ -80,7 +80,10 @@ describe('protocol blocks', () => {
   test('are named if their mark is missing or misspelled', () => {
     for (const info of ['ts', 'ts protocl', 'js']) {
       const { notebook } = parseNotebook('note.md', fence(info, 'export default defineProtocol({})'))
-      expect(notebook).toMatchObject({ protocol: null, skipped: expect.stringContaining('ts protocol') })
+      expect(notebook).toMatchObject({
+        protocol: null,
+        skipped: { text: expect.stringContaining('ts protocol') },
+      })
     }
   })
 })

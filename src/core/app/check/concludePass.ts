@@ -1,12 +1,8 @@
 /** Applies the rule for gaps to a search that has found no violation, on simulated and on real servers. */
 
-import { type AppVerdict, type PlacedText, prefixPlace } from '../../base/app/appResult.ts'
+import { type AppVerdict, type PlacedDoubt, type PlacedText, prefixPlace } from '../../base/app/appResult.ts'
 import { type AppDoubt, isGap, quoteAccept } from '../../base/doubts.ts'
 import { sentence } from '../../base/text/localizableText.ts'
-
-export interface PlacedDoubt extends PlacedText {
-  readonly kind: AppDoubt
-}
 
 /** Withholds the pass if a gap isn't among those that the check accepts. An accepted one becomes an assumption. */
 export function concludePass(

@@ -1,5 +1,6 @@
 /** The result of an application check, as plain data. */
 
+import type { AppDoubt } from '../doubts.ts'
 import type { SourceLine } from '../sourceLine.ts'
 import { joined, type LocalizableText } from '../text/localizableText.ts'
 import type { Race } from './race.ts'
@@ -7,6 +8,10 @@ import type { Race } from './race.ts'
 export interface PlacedText {
   readonly text: LocalizableText
   readonly place: SourceLine | null
+}
+
+export interface PlacedDoubt extends PlacedText {
+  readonly kind: AppDoubt
 }
 
 export type AppVerdict =

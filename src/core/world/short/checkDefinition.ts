@@ -1,7 +1,7 @@
 /** Rejects the fields of a short definition that are misspelled or have the wrong form. */
 
 import { isRecord } from '../../base/collections.ts'
-import { DESIGN_GAPS } from '../../base/doubts.ts'
+import { DESIGN_GAPS, quoteAccept } from '../../base/doubts.ts'
 import { ownValue } from '../../base/ownValue.ts'
 import { NODE_FIELDS } from '../../node/node.ts'
 import { requireKnownFields, suggestion } from '../../node/strictData.ts'
@@ -51,7 +51,7 @@ export function checkDefinition(definition: ShortDefinition): void {
   requireForm('strict', strict === undefined || typeof strict === 'boolean', 'strict: false')
   const { accept = [] } = definition
   const isKnown = Array.isArray(accept) && accept.every((gap) => DESIGN_GAPS.includes(gap))
-  requireForm('accept', isKnown, `accept: [${DESIGN_GAPS.map((gap) => `'${gap}'`).join(', ')}]`)
+  requireForm('accept', isKnown, quoteAccept(DESIGN_GAPS).text)
   requireForm('params', isRecord(params), 'params: { retries: 2 }')
   for (const [parameter, value] of Object.entries(params)) {
     if (!isRecord(value)) continue

@@ -1,7 +1,6 @@
 /** The migration or check that is under way. There is at most one, because the gates patch the whole Node process. */
 
-import type { PlacedDoubt } from '../../../core/app/check/concludePass.ts'
-import type { PlacedText } from '../../../core/base/app/appResult.ts'
+import type { PlacedDoubt, PlacedText } from '../../../core/base/app/appResult.ts'
 import type { SourceLine } from '../../../core/base/sourceLine.ts'
 import { type LocalizableText, sentence } from '../../../core/base/text/localizableText.ts'
 import { type Call, type Server, unwrap } from './call.ts'

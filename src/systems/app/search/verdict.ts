@@ -1,9 +1,9 @@
 /** Turns the finding of a search into the verdict that the user reads. A pass always states its bound. */
 import process from 'node:process'
-import { concludePass, type PlacedDoubt } from '../../../core/app/check/concludePass.ts'
+import { concludePass } from '../../../core/app/check/concludePass.ts'
 import { quoteValue } from '../../../core/app/replay/describeCall.ts'
 import { groupResults, listAllowedFaults, listOmissions } from '../../../core/app/search/scope.ts'
-import type { AppVerdict, Coverage } from '../../../core/base/app/appResult.ts'
+import type { AppVerdict, Coverage, PlacedDoubt } from '../../../core/base/app/appResult.ts'
 import type { Race } from '../../../core/base/app/race.ts'
 import { sum } from '../../../core/base/collections.ts'
 import {
