@@ -19,6 +19,15 @@ const SEPARATE_PROCESSES = [
   'test/core/app/corpus/expiredLock.ts',
 ]
 
+/** These have leases, TTLs, timers or workers. */
+const WITH_A_CLOCK = [
+  'test/bench/app/cron.ts',
+  'test/bench/app/jobTable.ts',
+  'test/core/app/corpus/earlyJob.ts',
+  'test/core/app/corpus/stuckLimit.ts',
+  'test/core/app/cases/timers.ts',
+]
+
 const measureRun = (name, exitCode = 0) => programCost(['run', join(ROOT, name)], '', ROOT, exitCode).seconds
 
 /** Returns each application exercise's ratio to the baseline. */
@@ -49,6 +58,11 @@ export const appRows = {
   'application checks: a process for each request, beside the release': () =>
     besideRelease({ target: 1.1 }, (root) =>
       sum(SEPARATE_PROCESSES.map((name) => programCost(['run', join(ROOT, name)], '', root).seconds)),
+    ),
+
+  'application checks: programs with a clock, beside the release': () =>
+    besideRelease({ target: 1.2 }, (root) =>
+      sum(WITH_A_CLOCK.map((name) => programCost(['run', join(ROOT, name)], '', root).seconds)),
     ),
 
   'application checks: the seat race, beside a notebook'(): Figures {

@@ -73,6 +73,8 @@ export interface SimulatedServer<State, Command, Result, View> {
   act(state: State, action: Action, context: StepContext): Stepped<State, Result>
   /** Returns the times after `now` at which something expires or falls due, in ascending order. */
   listDeadlines(state: State, now: number): readonly number[]
+  /** Returns those of them at which a wait ends because of a `lock_timeout`. */
+  listLockLimits?(state: State): readonly number[]
   /** Whether a command may depend on the time although its text doesn't mention it, as under a CHECK that calls `now()`. */
   readonly hasTimedConstraints?: boolean
   /** Returns the committed data, for invariants. */

@@ -40,6 +40,11 @@ test('jitter that can change nothing costs no states', async () => {
   expect([jittered.verdict.kind, jittered.states]).toEqual(['held', plain.states])
 })
 
+test('values that are too many to try, and too few for an id, are a gap', async () => {
+  const { verdict } = await check('return 8000 + Math.floor(Math.random() * 100)', 'ann !== 8080')
+  expect(verdict.gaps).toMatchObject([{ place: { line: 2 } }])
+})
+
 test('a pass says where it has tried only the extremes', async () => {
   const { verdict } = await check("await redis.set('a', 1, 'EX', 60 + Math.floor(Math.random() * 30))")
   expect(verdict.assumptions.map(({ text }) => text)).toContain(

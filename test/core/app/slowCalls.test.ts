@@ -67,3 +67,21 @@ test('a scripted pause is not blamed on a slow call', async () => {
   expect(result.verdict.race.needs).toHaveLength(1)
   expect(result.verdict.race.events.filter(({ slow }) => slow !== undefined)).toEqual([])
 })
+
+test.each([
+  ['', 'violated'],
+  ['fastCalls: true', 'held'],
+])("a slow holder of a lock outlasts a waiter's lock_timeout, given {%s}", async (options, kind) => {
+  const [{ verdict }] = await checkText(`
+    const db = createPostgres('CREATE TABLE t (n int); INSERT INTO t VALUES (0)')
+    async function add() {
+      const tx = await db.connect()
+      await tx.query('BEGIN')
+      await tx.query("SET LOCAL lock_timeout = '200ms'")
+      await tx.query('UPDATE t SET n = n + 1').catch(() => {})
+      await tx.query('COMMIT')
+      tx.release()
+    }
+    checkApp('add', { requests: { ann: add, bob: add }, atEnd: { Two: async () => (await db.query('SELECT n FROM t')).rows[0].n === 2 }, ${options} })`)
+  expect(verdict.kind).toBe(kind)
+})

@@ -42,6 +42,8 @@ interface Trial {
   /** The lines that ran, the results of comparisons, and the replies and writes without their numbers. It changes at a deadline. */
   behavior: string
   usesClock: boolean
+  /** Whether the code itself has read it, rather than only a server. */
+  readsClock: boolean
   /** The times at which a server's steps might have gone differently. */
   candidateDeadlines: number[]
   /** How long after its start each sleep ends. A loop's sleeps are all alike, so they are left out. */
@@ -59,6 +61,7 @@ interface Forecast {
   /** It reads the clock, but has no deadline. An invariant may still compare the times that it stores. */
   readonly isOpenEnded: boolean
   readonly usesClock: boolean
+  readonly readsClock: boolean
   /** These two are those of the trial at the present time. */
   readonly wakesAfterMs: readonly number[]
   readonly expiresAfterMs: readonly number[]
@@ -113,10 +116,6 @@ export class DeadlineFinder {
    * Infinity.
    */
   findNextStart(state: AppState, deadlines: readonly number[]): number {
-    // Until a time has been stored somewhere, one moment is as good as another.
-    const isTimeless =
-      isSameList(state.servers, this.model.empty.servers) &&
-      !this.model.app.servers.some(({ settings }) => HAS_DEADLINE.test(settings))
     const wakes = this.listWakes(state)
     // We can't try every start, so this heuristic picks two kinds. At `deadline - ms`, an existing deadline passes just
     // as one of the request's sleeps ends. At `wake + 1 - ms`, a deadline that the request sets, such as a TTL, falls
@@ -124,12 +123,17 @@ export class DeadlineFinder {
     const times = this.listWaiting(state).flatMap(({ wakesAfterMs, expiresAfterMs, isOpenEnded }) => [
       ...deadlines.flatMap((deadline) => wakesAfterMs.map((ms) => deadline - ms)),
       ...wakes.flatMap((wake) => expiresAfterMs.map((ms) => wake + 1 - ms)),
-      ...(isOpenEnded && !isTimeless ? [DISTANT_MS] : []),
+      ...(isOpenEnded && !isTimeless(this.model, state) ? [DISTANT_MS] : []),
     ])
     if (this.model.isWide && deadlines.length > 0)
       for (const request of state.facts.waiting)
         times.push(...this.listJudgedStarts(state, request, deadlines[0]!))
     return Math.min(...times.filter((time) => time > state.now))
+  }
+
+  forecastRequest(state: AppState, request: string): Forecast {
+    const draft = new Draft({ model: this.model, observer: {}, isTrial: true }, state)
+    return this.getForecast(state, findProcessFor(draft, request).snapshot.name, request)
   }
 
   /** Whether some code has been seen to behave differently at another time. */
@@ -175,10 +179,7 @@ export class DeadlineFinder {
 
   /** Returns the forecasts of the requests that have yet to start. */
   private listWaiting(state: AppState): Forecast[] {
-    const draft = new Draft({ model: this.model, observer: {}, isTrial: true }, state)
-    return state.facts.waiting.map((request) =>
-      this.getForecast(state, findProcessFor(draft, request).snapshot.name, request),
-    )
+    return state.facts.waiting.map((request) => this.forecastRequest(state, request))
   }
 
   /** `name` is a process's. `request` is the one that would start there, or null if the process is already running. */
@@ -197,6 +198,7 @@ export class DeadlineFinder {
         deadlines,
         isOpenEnded: trial.usesClock && deadlines.length === 0,
         usesClock: trial.usesClock,
+        readsClock: trial.readsClock,
         wakesAfterMs: trial.wakesAfterMs,
         expiresAfterMs: trial.expiresAfterMs,
       }
@@ -243,6 +245,13 @@ export class DeadlineFinder {
   }
 }
 
+/** Until a time has been stored somewhere, one moment is as good as another. */
+export function isTimeless({ app, empty }: AppModel, { servers }: AppState): boolean {
+  return (
+    isSameList(servers, empty.servers) && !app.servers.some(({ settings }) => HAS_DEADLINE.test(settings))
+  )
+}
+
 /** Moves the clock to `time`, and then runs one process alone, with the ordinary option at every choice. */
 export function runTrial(
   model: AppModel,
@@ -254,6 +263,7 @@ export function runTrial(
   const trial: Trial = {
     behavior: '',
     usesClock: false,
+    readsClock: false,
     candidateDeadlines: [],
     wakesAfterMs: [],
     expiresAfterMs: [],
@@ -322,7 +332,8 @@ function observeTrial(model: AppModel, trial: Trial, time: number): Observer {
     },
     ran({ to, effects }, settled) {
       if (settled?.kind === 'timeout' && !to.isLooping) trial.wakesAfterMs.push(getSleptMs() + settled.ms)
-      trial.usesClock ||= effects.now !== null
+      trial.readsClock ||= effects.now !== null
+      trial.usesClock ||= trial.readsClock
       trial.behavior += `${[...effects.sites]} ${effects.comparisons};`
     },
   }
@@ -332,7 +343,7 @@ function observeTrial(model: AppModel, trial: Trial, time: number): Observer {
  * Masks a timestamp or a hash of one, which differs at every moment, but keeps a count of 0 or 1, which shows what
  * happened.
  */
-function blurNumbers(text: string): string {
+export function blurNumbers(text: string): string {
   return text.replace(/[\w.:-]{2,}|[2-9]/g, (word) => (/\d/.test(word) && !/^:[01]$/.test(word) ? '#' : word))
 }
 

@@ -31,7 +31,7 @@ export interface MoveContext {
 }
 
 const NONE: readonly never[] = []
-const BIASES: readonly Fraction[] = [0, 'low', 'high']
+const BIASES: readonly Fraction[] = ['low', 'high']
 
 /** Its lists are shared with the previous state, so every change replaces one. After the move, it is the next state. */
 export class Draft implements AppState {
@@ -195,7 +195,7 @@ export class Draft implements AppState {
     if (!isBiased) return 0
     if (this.facts.values.randomBias === undefined) {
       this.facts = this.facts.with('randomBias', this.pick(BIASES.length))
-      if (this.facts.count('randomBias') > 0) this.unusual = [...this.unusual, 'random']
+      this.unusual = [...this.unusual, 'random']
     }
     return BIASES[this.facts.count('randomBias')]!
   }

@@ -6,11 +6,12 @@ export interface Fractions {
   readonly values: readonly `${number}`[]
   /** Whether that arbitrary value may also be very low or very high. */
   readonly isBiased: boolean
-  /** Whether other values would make the code do something else again. */
+  /** Set if the other values are left out, because they lie between those tried, or because there are too many. */
   readonly isSample: boolean
+  readonly skipsValues: boolean
 }
 
-export function nameFraction(site: number, value: number | 'biased' | 'sample'): Observable {
+export function nameFraction(site: number, value: number | 'biased' | 'sample' | 'skipped'): Observable {
   return `random ${site} ${value}`
 }
 
@@ -21,5 +22,6 @@ export function findFractions({ observables }: AppModel, site: number): Fraction
     values: words.filter((word): word is `${number}` => Number.isFinite(Number(word))),
     isBiased: words.includes('biased'),
     isSample: words.includes('sample'),
+    skipsValues: words.includes('skipped'),
   }
 }

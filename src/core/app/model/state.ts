@@ -59,7 +59,7 @@ type PlainMove =
   /** The first move of every run, which begins the setup or the race, and the move that begins the last phase. */
   | { readonly kind: 'begin' | 'afterwards'; readonly at?: number }
   /** A waiting request runs until its first `await`. If this move or a `receive` has `at`, the clock moves there first. */
-  | { readonly kind: 'start'; readonly request: string; readonly at?: number }
+  | { readonly kind: 'start'; readonly request: string; readonly at?: number; readonly isDated?: true }
   /** An `unsent` call reaches its server, or the reply to an answered call resumes the code. */
   | ({ readonly kind: 'send' | 'receive'; readonly at?: number } & OperationRef)
   /** A timer fires, after the clock has moved to `at`. If it `overtakes`, an earlier one of its process is late. */

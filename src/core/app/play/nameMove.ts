@@ -28,6 +28,12 @@ export function nameMove(model: AppModel, state: AppState, move: Move): MoveName
     case 'afterwards':
       return nameGlobal(sentence`the requests in "afterwards" begin`)
     case 'start':
+      if (move.isDated)
+        return {
+          text: sentence`${move.request} starts ${wordDuration(move.at! - state.now)} later`,
+          actor: move.request,
+          place: null,
+        }
       return { text: sentence`${move.request} starts`, actor: move.request, place: null }
     case 'send':
     case 'receive':

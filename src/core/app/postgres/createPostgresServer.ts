@@ -21,7 +21,14 @@ import { startClock } from './clock.ts'
 import { attempt, disconnect, resume, settleWaits, submit, timeOut } from './connections.ts'
 import { createReduction } from './createReduction.ts'
 import { DataUse } from './dataUse.ts'
-import { inspectWorkInProgress, listActions, listDeadlines, type Tables, viewTables } from './observe.ts'
+import {
+  inspectWorkInProgress,
+  listActions,
+  listDeadlines,
+  listLockTimeouts,
+  type Tables,
+  viewTables,
+} from './observe.ts'
 import { type IsolationLevel, type PostgresState, SESSION_DEPTH } from './state.ts'
 import { type SqlCommand, startStatement } from './statements.ts'
 import { beginTransaction, endTransaction } from './transactions.ts'
@@ -87,6 +94,11 @@ export function createPostgresServer(parse: ParseSql, options: PostgresOptions =
         (kind === 'continue' ? resume : timeOut)(step, findSession(step.state, target)!),
       ),
     listDeadlines: (state, now) => listDeadlines(catalog, state, now),
+    listLockLimits: (state) =>
+      listLockTimeouts({
+        ...state,
+        sessions: state.sessions.filter(({ lockTimeoutMs }) => lockTimeoutMs > 0),
+      }),
     hasTimedConstraints: [...catalog.tables.values()].some(({ checks }) =>
       checks.some(({ condition }) => listParts(condition).includes(NOW)),
     ),

@@ -2,9 +2,19 @@
 
 import { getLoop } from './eventLoop.ts'
 import { CLOCK_LABEL, HIDDEN_TIME, hideDate } from './hiddenValues.ts'
+import type { CalendarUnit } from './program.ts'
 
 const UNITS = ['FullYear', 'Month', 'Date', 'Day', 'Hours', 'Minutes', 'Seconds', 'Milliseconds']
 const LOCALE_METHODS = ['toLocaleString', 'toLocaleDateString', 'toLocaleTimeString'] as const
+
+/** The units of the calendar on which a method's result depends. */
+const CALENDAR_UNITS: readonly (readonly [RegExp, readonly CalendarUnit[]])[] = [
+  [/Minutes$/, ['minute']],
+  [/Hours$/, ['hour']],
+  [/Day$|^to(?:ISO|Date)String$/, ['day']],
+  [/(?:Date|Month|Year)$/, ['day', 'month']],
+  [/^toLocale/, ['hour', 'day', 'month']],
+]
 
 /** Returns the application's `Date`. It isn't a subclass, because its parent would expose the real clock. */
 export function makeDateClass(): { readonly prototype: object } {
@@ -26,12 +36,23 @@ export function makeDateClass(): { readonly prototype: object } {
     toTimeString: formatTime,
     toString: formatDate,
   }
-  const hidden = Object.entries(methods).map(([name, value]) => [name, { value }])
+  const watched = Object.getOwnPropertyNames(real).flatMap((name) => {
+    const units = CALENDAR_UNITS.find(([pattern]) => pattern.test(name))?.[1]
+    return units === undefined ? [] : [[name, noteUnits(Reflect.get(methods, name) ?? real[name], units)]]
+  })
+  const hidden = [...Object.entries(methods), ...watched].map(([name, value]) => [name, { value }])
   SimulatedDate.prototype = Object.create(real, Object.fromEntries(hidden))
   Object.defineProperty(SimulatedDate, Symbol.hasInstance, {
     value: (value: unknown) => value instanceof Date,
   })
   return Object.assign(SimulatedDate, { now: () => getLoop().readClock(), parse: parseTime, UTC: Date.UTC })
+}
+
+function noteUnits(method: unknown, units: readonly CalendarUnit[]): unknown {
+  return function (this: Date, ...args: unknown[]): unknown {
+    for (const unit of units) getLoop().effects.calendarUnits.add(unit)
+    return Reflect.apply(method as () => unknown, this, args)
+  }
 }
 
 function readTime(args: readonly unknown[]): number {

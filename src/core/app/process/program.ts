@@ -98,6 +98,8 @@ export type ReadInput = (input: Input) => string | number
 /** What `Math.random` should return: a number as text, an arbitrary value near one end, or 0 for any value. */
 export type Fraction = `${number}` | 'low' | 'high' | 0
 
+export type CalendarUnit = 'minute' | 'hour' | 'day' | 'month'
+
 export type ServerKind = 'postgres' | 'redis' | 'queue' | 'api' | 'service'
 
 export interface ServerDeclaration {
@@ -182,6 +184,8 @@ export class Effects {
   /** Whether the code has tried to settle a promise a second time, as the loser of a `Promise.race` does. */
   hasLostRace = false
   hasFailedAssertion = false
+  /** The parts of a date that the code has read or set. Text counts as `day`. */
+  readonly calendarUnits = new Set<CalendarUnit>()
   /** A warning for each actor that has returned before a call, and the sites of calls that have ended as a race's loser. */
   readonly unawaited: Warning[] = []
   readonly loserSites: number[] = []

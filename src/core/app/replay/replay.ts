@@ -1,6 +1,7 @@
 /** Replays a path through the states of a check, and records it. */
 import { SHARED_SLOT } from '../../base/app/names.ts'
 import type { Race, RaceEvent, Reading } from '../../base/app/race.ts'
+import { data, type LocalizableText, sentence } from '../../base/text/localizableText.ts'
 import { countFaults, describeUnusual } from '../check/faultWords.ts'
 import { BUILT_IN_INVARIANTS, NEVER_STUCK } from '../check/readCheck.ts'
 import { listSuccessors } from '../model/applyMove.ts'
@@ -8,7 +9,7 @@ import { type AppModel, retryAfterRefinement } from '../model/appModel.ts'
 import type { Draft } from '../model/draft.ts'
 import { Scheduler } from '../model/scheduler.ts'
 import type { AppState, Move, UnusualChoice } from '../model/state.ts'
-import type { Call } from '../process/program.ts'
+import { type Call, EPOCH } from '../process/program.ts'
 import { decode } from '../process/values.ts'
 import { InvariantEvaluator, listStuck } from '../search/invariants.ts'
 import { isRacing } from '../search/searchApp.ts'
@@ -27,6 +28,7 @@ export class Replay {
   readonly recorder: Recorder
   private readonly scheduler: Scheduler
   private readonly unusual = new Set<UnusualChoice>()
+  private readonly datedStarts: LocalizableText[] = []
 
   constructor(
     readonly model: AppModel,
@@ -62,6 +64,13 @@ export class Replay {
     if (isRacing(this.state) || !this.model.check.hasSetup)
       this.recorder.apply(this.state, move, state.picks, this.states.length)
     for (const label of state.unusual) this.unusual.add(label)
+    if (move.kind === 'start' && move.isDated) {
+      const date = new Date(EPOCH + move.at!)
+        .toISOString()
+        .replace('T', ' ')
+        .replace(/(?:\.000)?Z/, '')
+      this.datedStarts.push(sentence`${data(move.request)} to start at ${data(date)}`)
+    }
     this.states.push(state)
   }
 
@@ -80,7 +89,11 @@ export class Replay {
     return {
       file: program.file,
       events: [...this.recorder.events, ...stuck],
-      needs: [...countFaults(state.facts.values), ...[...this.unusual].map(describeUnusual)],
+      needs: [
+        ...countFaults(state.facts.values),
+        ...[...this.unusual].map(describeUnusual),
+        ...this.datedStarts,
+      ],
       violation:
         invariant === null
           ? null

@@ -75,11 +75,12 @@ export class InvariantEvaluator {
   }
 
   /** Returns a text that differs whenever some invariant takes another path. The state needn't be settled. */
-  describeBranches(state: AppState): string {
+  describeBranches(state: AppState, outer: Observer = {}): string {
     let text = ''
     const observer: Observer = {
-      ran({ effects }) {
-        text += `${[...effects.sites]} ${effects.comparisons};`
+      ran(edge) {
+        text += `${[...edge.effects.sites]} ${edge.effects.comparisons};`
+        outer.ran?.(edge)
       },
     }
     for (const name of this.reads.keys()) {

@@ -1,5 +1,6 @@
 /** Collects the gaps and the warnings of a search that has found no violation. */
 import { data, sentence } from '../../base/text/localizableText.ts'
+import { findFractions } from '../model/fractions.ts'
 import { classify, type Remark, type Warning } from '../process/program.ts'
 import { listInvariantWarnings } from './invariantWarnings.ts'
 import { listMistakeWarnings } from './mistakeWarnings.ts'
@@ -25,6 +26,7 @@ export function listDoubts(
     ...listMistakeWarnings(search),
     ...ofCode,
     ...findSharingGaps(search),
+    ...classify('random', findSkippedValues(search)),
     ...classify('deadlines', findSkippedDeadlines(search)),
     ...classify('slow-calls', hasTriedAllTimers ? [] : findOutrunTimers(search)),
     ...classify('timing', findNarrowTiming(search)),
@@ -38,6 +40,12 @@ function findConflictingClaims({ evidence }: AppSearch): Warning[] {
   return [...Map.groupBy(claims, ({ topic }) => topic).values()].flatMap(
     (all) => all.find(({ value }) => value !== all[0]!.value) ?? [],
   )
+}
+
+function findSkippedValues({ model, evidence }: AppSearch): Remark[] {
+  const text = sentence`this Math.random() gives too many values to try each; use a smaller range in the check, or make an id with randomUUID`
+  const sites = new Set(evidence.edges.keys().flatMap(({ effects }) => effects.randomSites))
+  return [...sites].flatMap((site) => (findFractions(model, site).skipsValues ? { site, text } : []))
 }
 
 function findSkippedDeadlines({ model, scheduler }: AppSearch): Remark[] {

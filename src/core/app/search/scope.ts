@@ -89,7 +89,7 @@ function listTimeAssumptions({ model, evidence }: AppSearch): LocalizableText[] 
   )
   return [
     readsClock && sentence`one clock, in UTC, which never goes back`,
-    readsClock && sentence`no condition on the time holds only briefly`,
+    readsClock && sentence`requests start at sample times and dates`,
     evidence.hasRivalTimers() && sentence`code takes no time`,
     model.workers.length > 0 &&
       model.check.faults.pauses === 0 &&

@@ -5,7 +5,7 @@
  * | what changes | what the next search tries |
  * |---|---|
  * | a branch, or data that has few values | each of them, at each draw |
- * | data that has more values | the least and the greatest, at each draw |
+ * | data that has more values | the least and the greatest, at each draw, which leaves a gap unless it is a time |
  * | a delay, or a number that has countless values | runs in which all such draws are low, and all are high |
  * | the letters of an id | nothing more, because ids don't collide |
  */
@@ -27,6 +27,8 @@ const MAX_VALUES = 16
 const ID_VALUES = 1e6
 /** A branch is found by bisection, unless it is narrower than this. */
 const RESOLUTION = 2 ** -24
+
+const USES_DURATION = /"(?:EX|PX|P?SETEX|P?EXPIRE)\\"|interval/i
 
 /** What a process does in one event. */
 interface Step {
@@ -84,9 +86,16 @@ function examine(
   if (isCountless && pick(({ data }) => data.replace(/[\d.e-]/g, '')).length > 2) return []
   // An exercise limits its states, so an answer's jitter must not multiply them.
   if (model.check.stage !== undefined) return name(...branches)
+  const isSkipped = !isCountless && pick(({ data }) => blurTimes(data)).length > MAX_VALUES
+  if (isSkipped) return name('skipped', ...branches, 0, GREATEST)
   if (outcomes.length > 1)
     return name('sample', ...branches, ...(isCountless ? ['biased' as const] : [0, GREATEST]))
   return doDelaysMatter && pick(({ delays }) => delays).length > 1 ? name('sample', 'biased') : []
+}
+
+/** Masks the numbers that may be a TTL, an interval or a timestamp, for which the extremes stand. */
+function blurTimes(data: string): string {
+  return USES_DURATION.test(data) ? data.replace(/\d+/g, '') : data.replace(/\d{10,}|\d\d:\d\d:[\d.]+/g, '')
 }
 
 /** Returns a value for each way through the code, or nothing if there is only one. */
