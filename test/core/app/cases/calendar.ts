@@ -32,12 +32,12 @@ check('the 31st of next month', renew(null), renew(1), ({ ann }) => ann === 1)
 
 const claim = (name: (date: Date) => string) => async () => {
   const date = new Date()
-  return { day: date.toDateString(), isNew: (await redis.set(name(date), 1, 'NX')) !== null }
+  return { day: date.toISOString().slice(0, 10), isNew: (await redis.set(name(date), 1, 'NX')) !== null }
 }
 check(
   'a weekday as the key of a day',
   claim((date) => `claimed:${date.getDay()}`),
-  claim((date) => date.toDateString()),
+  claim((date) => date.toISOString().slice(0, 10)),
   (results) => {
     const [ann, bob] = Object.values(results) as { day: string; isNew: boolean }[]
     return ann!.day === bob!.day || (ann!.isNew && bob!.isNew)
