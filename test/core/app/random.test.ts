@@ -17,6 +17,7 @@ test.each([
   "const r = Math.random(); await redis.get('a'); await sleep(5); if (r > 0.999) return 'bad'",
   "return ['a', 'b', 'bad', 'c', 'd'][Math.floor(Math.random() * 5)]",
   "if (Math.floor(Math.random() * 100) === 37) return 'bad'",
+  "return { 21: 'bad' }[Math.floor(Math.random() * 32)]",
   "await redis.set('score', Math.random()); if (Number(await redis.get('score')) > 0.999) return 'bad'",
   "const start = Date.now(); await sleep(Math.random() * 1000); if (Date.now() - start > 998) return 'bad'",
   "return Promise.race([sleep(Math.random() * 100_000, 'good'), sleep(99_900, 'bad')])",
@@ -40,8 +41,15 @@ test('jitter that can change nothing costs no states', async () => {
   expect([jittered.verdict.kind, jittered.states]).toEqual(['held', plain.states])
 })
 
+test.each([
+  ['ann !== 21', 'Good'],
+  ['ann < 32', 'held'],
+])('a small check tries each of 32 values, for %s', async (invariant, verdict) => {
+  expect(summarize(await check('return Math.floor(Math.random() * 32)', invariant))).toBe(verdict)
+})
+
 test('values that are too many to try, and too few for an id, are a gap', async () => {
-  const { verdict } = await check('return 8000 + Math.floor(Math.random() * 100)', 'ann !== 8080')
+  const { verdict } = await check('return 8000 + Math.floor(Math.random() * 1000)', 'ann !== 8080')
   expect(verdict.gaps).toMatchObject([{ place: { line: 2 } }])
 })
 

@@ -32,6 +32,17 @@ const SAMPLES: { readonly [unit in CalendarUnit]: (now: Date) => number[] } = {
   },
 }
 
+/** The further times to try if the code looks at two units. */
+const COMBINATIONS: readonly (readonly [CalendarUnit, CalendarUnit, (now: Date) => number[]])[] = [
+  ['hour', 'minute', (now) => count(24 * 4).map((n) => now.getTime() + n * 15 * MINUTE_MS)],
+  ['day', 'hour', (now) => count(7 * 24).map((n) => now.getTime() + n * HOUR_MS)],
+  [
+    'month',
+    'hour',
+    (now) => count(48).map((n) => Date.UTC(now.getUTCFullYear(), now.getUTCMonth() + 2, 0, n)),
+  ],
+]
+
 export class CalendarStarts {
   private readonly evaluator: InvariantEvaluator
 
@@ -82,6 +93,13 @@ export class CalendarStarts {
           .map((time) => time - EPOCH)
           .filter(isNew),
       )
+    for (const [coarse, fine, list] of COMBINATIONS)
+      if (units.has(coarse) && units.has(fine))
+        times.push(
+          ...list(now)
+            .map((time) => time - EPOCH)
+            .filter(isNew),
+        )
     return times
   }
 

@@ -10,7 +10,7 @@
  * | the letters of an id | nothing more, because ids don't collide |
  */
 import type { AppModel, Observable } from '../model/appModel.ts'
-import { nameFraction } from '../model/fractions.ts'
+import { findFractions, nameFraction } from '../model/fractions.ts'
 import { type Edge, listHistory } from '../model/snapshots.ts'
 import { LiveProcess } from '../process/liveProcess.ts'
 import type { AppSearch } from './searchApp.ts'
@@ -23,6 +23,9 @@ const spread = (count: number): number[] => [
 ]
 const [COARSE, FINE] = [spread(4), spread(128)]
 const MAX_VALUES = 16
+/** A check gets this many instead, if they would multiply it to no more than `AFFORDABLE_STATES`. */
+const MAX_VALUES_IF_SMALL = 100
+const AFFORDABLE_STATES = 50_000
 /** With this many values, two draws are assumed to differ. */
 const ID_VALUES = 1e6
 /** A branch is found by bisection, unless it is narrower than this. */
@@ -39,7 +42,7 @@ interface Step {
 }
 
 /** Throws `ModelRefined` if the search must be repeated with more values. */
-export function widenRandom({ model, evidence }: AppSearch): void {
+export function widenRandom({ model, evidence, states }: AppSearch): void {
   const edges = [...evidence.edges.keys()]
   const drawers = new Set(edges.flatMap(({ to, effects }) => (effects.randomSites.length > 0 ? to.name : [])))
   if (drawers.size === 0 || model.check.stage === 'script') return
@@ -47,13 +50,18 @@ export function widenRandom({ model, evidence }: AppSearch): void {
     edges.filter(({ to }) => drawers.has(to.name)),
     ({ to, effects }) => `${to.slot} ${[...effects.sites]} ${effects.comparisons}`,
   )
-  const doDelaysMatter = model.isTimed || evidence.hasRivalTimers()
+  const scope = {
+    doDelaysMatter: model.isTimed || evidence.hasRivalTimers(),
+    affordableValues: Math.min(
+      MAX_VALUES_IF_SMALL,
+      (AFFORDABLE_STATES / states) ** (1 / Math.max(drawers.size, model.requests.length)),
+    ),
+  }
   const known = model.observables.size
   for (const [edge] of paths.values()) {
     const recorded = replay(model, edge!, null)
     for (const site of new Set(recorded.flatMap(({ draws }) => draws)))
-      for (const observable of examine(model, edge!, recorded, site, doDelaysMatter))
-        model.observables.add(observable)
+      for (const observable of examine(model, edge!, recorded, site, scope)) model.observables.add(observable)
   }
   if (model.observables.size > known) model.refine()
 }
@@ -64,7 +72,7 @@ function examine(
   edge: Edge,
   recorded: readonly Step[],
   site: number,
-  doDelaysMatter: boolean,
+  { doDelaysMatter, affordableValues }: { doDelaysMatter: boolean; affordableValues: number },
 ): Observable[] {
   const last = recorded.at(-1)!
   const tryWith = (value: number): Step =>
@@ -87,6 +95,9 @@ function examine(
   // An exercise limits its states, so an answer's jitter must not multiply them.
   if (model.check.stage !== undefined) return name(...branches)
   const isSkipped = !isCountless && pick(({ data }) => blurTimes(data)).length > MAX_VALUES
+  // An earlier search, which was smaller, may already have added them all.
+  const maxValues = Math.max(affordableValues, findFractions(model, site).values.length)
+  if (isSkipped && outcomes.length <= maxValues) return name(...outcomes, ...branches)
   if (isSkipped) return name('skipped', ...branches, 0, GREATEST)
   if (outcomes.length > 1)
     return name('sample', ...branches, ...(isCountless ? ['biased' as const] : [0, GREATEST]))

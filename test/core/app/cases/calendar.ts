@@ -30,6 +30,15 @@ const renew = (day: number | null) => () => {
 }
 check('the 31st of next month', renew(null), renew(1), ({ ann }) => ann === 1)
 
+const ship = (skipsLast: boolean) => () => {
+  const date = new Date()
+  const isLate = date.getHours() >= 17
+  const skipWeekend = (day: number) => (day % 7 === 0 || day === 6 ? 1 : day)
+  const next = date.getDay() + 1
+  return skipsLast ? skipWeekend((next + Number(isLate)) % 7) : skipWeekend(next % 7) + Number(isLate)
+}
+check('Thursday evening', ship(false), ship(true), ({ ann }) => Number(ann) <= 5)
+
 const claim = (name: (date: Date) => string) => async () => {
   const date = new Date()
   return { day: date.toISOString().slice(0, 10), isNew: (await redis.set(name(date), 1, 'NX')) !== null }
