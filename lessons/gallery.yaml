@@ -1654,14 +1654,14 @@ oral-messages:
   says: Lieutenants relay the commander's order and take the majority, which defeats one traitor among four generals.
   lesson: oral-messages
   steps:
-    - play: run 1ms; traitor l1 tells all value=retreat; run 20ms
+    - play: run 1ms; byzantine l1 tells all value=retreat; run 20ms
       says: >-
         The commander, c, orders an attack, which each lieutenant hears directly and via the others. The traitor l1
         relays “retreat”, marked ≠, but l2 and l3 each hear “attack” twice and outvote him.
     - button: Try it with only three generals
       with: ''
       setup: cluster oral-messages c l1 l2
-      play: run 1ms; traitor l1 tells l2 value=retreat; run 20ms
+      play: run 1ms; byzantine l1 tells l2 value=retreat; run 20ms
       violates: IC2
       says: >-
         Now l2 hears one “attack” and one “retreat”, and can't tell who is lying. He falls back on retreating, against
@@ -1677,20 +1677,20 @@ signed-messages:
         The commander, c, signs an order to attack. The lieutenants, l1 and l2, are about to countersign it and relay
         it to each other. What if l1 is a traitor?
     - button: Have l1 change the order
-      play: traitor l1 tells l2 value=retreat; run 20ms
+      play: byzantine l1 tells l2 value=retreat; run 20ms
       says: >-
         The traitor relays “retreat”, marked ≠ in the table, but the commander's signature doesn't match that order.
         So l2 discards it, and its choice stays “attack”. What if the commander himself lies?
     - button: Make the commander the traitor
       with: ''
-      play: traitor c tells l2 value=retreat; run 21ms
+      play: byzantine c tells l2 value=retreat; run 21ms
       says: >-
         He signs “attack” for l1 and “retreat” for l2. After relaying, both hold both orders, which proves the
         treason. They apply the same default, and retreat together.
     - button: Stop checking signatures
       with: rule.mayBelieve=any
       setup: run 1ms
-      play: traitor l1 tells l2 value=retreat; run 20ms
+      play: byzantine l1 tells l2 value=retreat; run 20ms
       violates: IC2
       says: >-
         The traitor l1 forges “retreat” again, and this time l2 believes it. He blames the loyal commander, and
@@ -1724,7 +1724,7 @@ pbft:
       setup: traitor r0; request ann r0 submit command=A; request bob r0 submit command=B; run 1ms; drop 4; drop 4; drop 4
       play:
         - says: In this new run, Ann has submitted A and Bob has submitted B. The primary, r0, is faulty.
-        - do: traitor r0 tells r3 saying="propose 1=B"
+        - do: byzantine r0 tells r3 saying="propose 1=B"
           says: It tells r1 and r2 that command number 1 is A, but tells r3 that it is B.
         - do: run 1ms
           says: >-

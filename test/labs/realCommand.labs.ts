@@ -34,6 +34,17 @@ test('SQL that the simulation refuses runs, through an imported driver', async (
   expect(await start(['run', file, '--real']).ended).toEqual({ code: 0, output: expect.stringMatching(/^✓/) })
 })
 
+test.each([
+  ["console.assert((await redis.get('a')) !== null)", '', 1, 'console.assert is violated'],
+  ["await new Redis({ db: 1 }).get('a')", '', 4, "accept: ['addresses']"],
+  ["if (Math.random() < 1e-9) await redis.get('b')", '', 4, "accept: ['random']"],
+  ["if (Math.random() < 1e-9) await redis.get('b')", "accept: ['random']", 0, 'accepted'],
+  ['await sleep(Math.random() * 100)', '', 0, 'held'],
+])('on real servers, %s with {%s} exits with %i', async (request, options, code, words) => {
+  const file = write('gap.ts', `import Redis from 'ioredis'${withRedis(request, options)}`)
+  expect(await start(['run', file, '--real']).ended).toEqual({ code, output: expect.stringContaining(words) })
+})
+
 test('a call at the top level runs when a copy loads', async () => {
   const file = write('top.ts', `${withRedis("return redis.get('a')")}\nredis.set('a', 'set')`)
   expect(await start(['run', file, '--real']).ended).toEqual({

@@ -22,7 +22,7 @@ export function concludePass(
   const option = quoteAccept([...accept, ...open.map(({ kind }) => kind)])
   return {
     kind: 'gaveUp',
-    reason: sentence`the search left out something that could hide a violation`,
+    reason: sentence`a gap could hide a violation`,
     advice: [sentence`if you are sure that it can't, add ${option} to the check`],
     gaps: open.map(strip),
     race: null,

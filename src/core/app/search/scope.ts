@@ -89,12 +89,12 @@ function listTimeAssumptions({ model, evidence }: AppSearch): LocalizableText[] 
   )
   return [
     readsClock && sentence`one clock, in UTC, which never goes back`,
-    readsClock && sentence`requests start at sample times and dates`,
+    readsClock && sentence`a sample of times and dates stands for all`,
     evidence.hasRivalTimers() && sentence`code takes no time`,
     model.workers.length > 0 &&
       model.check.faults.pauses === 0 &&
       sentence`a worker that has work starts at once`,
-    leavesTtl && model.check.atEnd.length > 0 && sentence`atEnd waits for no TTL`,
+    leavesTtl && model.check.atEnd.length > 0 && sentence`atEnd doesn't wait for keys to expire`,
   ].filter((assumption) => assumption !== false)
 }
 

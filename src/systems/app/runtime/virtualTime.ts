@@ -46,7 +46,8 @@ export function virtualizeTime(activity: Activity): void {
   patches.replace<Method>(console, 'assert', (original) => (holds, ...parts) => {
     const caller = getCaller()
     if (caller?.failAssertion === undefined) original(holds, ...parts)
-    else if (!holds) caller.failAssertion(format('Assertion failed', ...parts))
+    else if (!holds)
+      caller.failAssertion(format(parts.length === 0 ? 'Assertion failed' : 'Assertion failed:', ...parts))
   })
 }
 
