@@ -1721,7 +1721,7 @@ pbft:
     - button: Have the primary lie
       diagram: prePrepare prepare commit
       with: ""
-      setup: traitor r0; request ann r0 submit command=A; request bob r0 submit command=B; run 1ms; drop 4; drop 4; drop 4
+      setup: byzantine r0; request ann r0 submit command=A; request bob r0 submit command=B; run 1ms; drop 4; drop 4; drop 4
       play:
         - says: In this new run, Ann has submitted A and Bob has submitted B. The primary, r0, is faulty.
         - do: byzantine r0 tells r3 saying="propose 1=B"

@@ -36,7 +36,7 @@ test('SQL that the simulation refuses runs, through an imported driver', async (
 
 test.each([
   ["console.assert((await redis.get('a')) !== null)", '', 1, 'console.assert is violated'],
-  ["await new Redis({ db: 1 }).get('a')", '', 4, "accept: ['addresses']"],
+  ["await new Redis('redis://localhost/1').get('a')", '', 4, "accept: ['addresses']"],
   ["if (Math.random() < 1e-9) await redis.get('b')", '', 4, "accept: ['random']"],
   ["if (Math.random() < 1e-9) await redis.get('b')", "accept: ['random']", 0, 'accepted'],
   ['await sleep(Math.random() * 100)', '', 0, 'held'],
