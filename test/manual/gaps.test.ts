@@ -179,6 +179,15 @@ describe('in a design', () => {
     },
   )
 
+  test('a violation that may be due to sorted keys is withheld', async () => {
+    const holds = 'db.result === null'
+    expect(await judge('key-order', { holds })).toEqual(['gaveUp', 'shown'])
+    expect(await judge('key-order', { holds, fields: "accept: ['key-order']," })).toEqual([
+      'broken',
+      'assumed',
+    ])
+  })
+
   test('a violation is reported despite a gap', async () => {
     expect(await judge('variable', { holds: 'db.calls < 2' })).toEqual(['broken', 'shown'])
   })

@@ -5,7 +5,8 @@ import { expect, test } from 'vitest'
 import { checkText, summarize } from './checkText.ts'
 
 async function check(body, invariant = "ann !== 'bad'") {
-  const [result] = await checkText(`const redis = createRedis()
+  const [result] =
+    await checkText(`const redis = createRedis(), db = createPostgres('CREATE TABLE t (n int, at timestamptz)')
     async function run() { await redis.incr('hits'); ${body} }
     checkApp('random', { requests: { ann: run, bob: run }, atEnd: { Good: ({ ann, bob }) => ${invariant} } })`)
   return result
@@ -51,6 +52,20 @@ test.each([
 test('values that are too many to try, and too few for an id, are a gap', async () => {
   const { verdict } = await check('return 8000 + Math.floor(Math.random() * 1000)', 'ann !== 8080')
   expect(verdict.gaps).toMatchObject([{ place: { line: 2 } }])
+})
+
+test.each([
+  ["redis.set('code:' + n, 1, 'EX', 3600)", 'gaveUp'],
+  ["redis.setex('code', 3600, n)", 'gaveUp'],
+  ["db.query(`INSERT INTO t VALUES ($1, now() + $2 * interval '1 second')`, [n, 60])", 'gaveUp'],
+  ["redis.set('code', 1, 'EX', n)", 'held'],
+  ["redis.multi().set('code', 1).pexpire('code', n).exec()", 'held'],
+  ["db.query(`INSERT INTO t VALUES ($1, now() + $2 * interval '1 second')`, [1, n])", 'held'],
+  ["db.query('INSERT INTO t VALUES (1, $1)', [new Date(Date.now() + n)])", 'held'],
+])('only a time counts as jitter in %s', async (call, verdict) => {
+  expect(summarize(await check(`const n = 1000 + Math.floor(Math.random() * 9000); await ${call}`))).toBe(
+    verdict,
+  )
 })
 
 test('a pass says where it has tried only the extremes', async () => {

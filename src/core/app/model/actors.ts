@@ -13,6 +13,7 @@ import { AppProblem, type Call, NO_SITE, type Operation, type ProcessEvent } fro
 import { isRejection, readSettlement, type Settlement } from '../process/values.ts'
 import type { ServerOutcome } from './cachedServer.ts'
 import type { Draft } from './draft.ts'
+import { hasFractions } from './fractions.ts'
 import { findPrivateHandshake, isNoticeable, isSameInTurn } from './interleavings.ts'
 import type { Edge, Process, Snapshot } from './snapshots.ts'
 import { getChannel } from './state.ts'
@@ -37,12 +38,14 @@ export function beginPhase(draft: Draft, phase: Phase): void {
 /**
  * Starts a request at once, because the code before its first call affects nobody else. It waits for a `start` move instead
  * if the moment could matter: when there is a clock, when it shares memory, or when it would end without any call.
+ * It also waits if draws are choices, because one move would otherwise have every combination of all requests' draws.
  */
 function submitRequest(draft: Draft, actor: string): void {
   const { snapshot } = findProcessFor(draft, actor)
   const mustWait =
     draft.model.isTimed ||
     snapshot.isShared ||
+    hasFractions(draft.model) ||
     draft.follow(snapshot, { kind: 'request', actor }).to.actors.length === 0
   draft.facts = draft.facts.with(`result ${actor}`, mustWait ? 'waiting' : 'running')
   if (!mustWait) startActor(draft, { kind: 'request', actor })

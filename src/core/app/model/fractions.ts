@@ -25,3 +25,7 @@ export function findFractions({ observables }: AppModel, site: number): Fraction
     skipsValues: words.includes('skipped'),
   }
 }
+
+export function hasFractions({ observables }: AppModel): boolean {
+  return observables.values().some((one) => /^random \d+ \d/.test(one))
+}

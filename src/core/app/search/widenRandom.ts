@@ -13,6 +13,7 @@ import type { AppModel, Observable } from '../model/appModel.ts'
 import { findFractions, nameFraction } from '../model/fractions.ts'
 import { type Edge, listHistory } from '../model/snapshots.ts'
 import { LiveProcess } from '../process/liveProcess.ts'
+import { blurDurations, blurTimestamps } from './blurTimes.ts'
 import type { AppSearch } from './searchApp.ts'
 
 const GREATEST = 1 - Number.EPSILON
@@ -31,12 +32,12 @@ const ID_VALUES = 1e6
 /** A branch is found by bisection, unless it is narrower than this. */
 const RESOLUTION = 2 ** -24
 
-const USES_DURATION = /"(?:EX|PX|P?SETEX|P?EXPIRE)\\"|interval/i
-
 /** What a process does in one event. */
 interface Step {
   readonly branches: string
   readonly data: string
+  /** The data without its TTLs, intervals and timestamps, for which the extremes stand. */
+  readonly timeless: string
   readonly delays: string
   readonly draws: readonly number[]
 }
@@ -94,7 +95,7 @@ function examine(
   if (isCountless && pick(({ data }) => data.replace(/[\d.e-]/g, '')).length > 2) return []
   // An exercise limits its states, so an answer's jitter must not multiply them.
   if (model.check.stage !== undefined) return name(...branches)
-  const isSkipped = !isCountless && pick(({ data }) => blurTimes(data)).length > MAX_VALUES
+  const isSkipped = !isCountless && pick(({ timeless }) => timeless).length > MAX_VALUES
   // An earlier search, which was smaller, may already have added them all.
   const maxValues = Math.max(affordableValues, findFractions(model, site).values.length)
   if (isSkipped && outcomes.length <= maxValues) return name(...outcomes, ...branches)
@@ -102,11 +103,6 @@ function examine(
   if (outcomes.length > 1)
     return name('sample', ...branches, ...(isCountless ? ['biased' as const] : [0, GREATEST]))
   return doDelaysMatter && pick(({ delays }) => delays).length > 1 ? name('sample', 'biased') : []
-}
-
-/** Masks the numbers that may be a TTL, an interval or a timestamp, for which the extremes stand. */
-function blurTimes(data: string): string {
-  return USES_DURATION.test(data) ? data.replace(/\d+/g, '') : data.replace(/\d{10,}|\d\d:\d\d:[\d.]+/g, '')
 }
 
 /** Returns a value for each way through the code, or nothing if there is only one. */
@@ -146,6 +142,13 @@ function replay(
     const step = {
       branches: `${[...sites]} ${comparisons}`,
       data: JSON.stringify([operations.map((one) => ({ ...one, ms: 0 })), finished, fields]),
+      timeless: blurTimestamps(
+        JSON.stringify([
+          operations.map((one) => one.kind === 'call' && blurDurations(one.command)),
+          finished,
+          fields,
+        ]),
+      ),
       delays: operations.map((one) => 'ms' in one && one.ms).join(),
       draws: randomSites,
     }

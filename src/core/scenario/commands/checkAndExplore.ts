@@ -267,7 +267,7 @@ export function resultOf(
   mayCrash?: readonly string[],
 ): Result {
   const notes = notesOfPasses(session.current, judged)
-  const verdicts = withholdPasses(judged, notes)
+  const verdicts = withholdPasses(session.current.model, judged, notes)
   const views = verdicts.map((verdict): VerdictView => {
     const token = verdict.kind === 'broken' ? session.token(verdict.trace) : undefined
     const stage = { model: session.current.model, from: session.world, ...(token !== undefined && { token }) }

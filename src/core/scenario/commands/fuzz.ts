@@ -133,7 +133,7 @@ function runSeries(session: Session, series: readonly Series[], given: FuzzOptio
       unhandled,
     } = fuzzModel(model, { ...options, ...watched, ...crew })
     const ofPasses = notesOfPasses(current, judged)
-    const verdicts = withholdPasses(judged, ofPasses)
+    const verdicts = withholdPasses(model, judged, ofPasses)
     found.push(...verdicts)
     views.push(...verdicts.map((verdict) => viewOf(session, verdict, findings)))
     notes.push(
@@ -191,7 +191,8 @@ function pooledRuns(session: Session, options: FuzzOptions, workers: number): Pi
 function viewOf(session: Session, verdict: Verdict<Choice>, findings: readonly Finding[]) {
   const finding = findings.find((f) => f.property === verdict.property)
   const { model } = session.current
-  if (finding === undefined) return verdictView(verdict, { model, from: session.world })
+  if (finding === undefined || verdict.kind !== 'broken')
+    return verdictView(verdict, { model, from: session.world })
   // A replay token starts from the initial state and has a single set of options. If the random run used its
   // own options, such as message delays, they can't be combined with steps that the user took earlier.
   const portable = session.current.moments.length === 0 || Object.keys(finding.options).length === 0
