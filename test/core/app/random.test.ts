@@ -49,6 +49,13 @@ test.each([
   expect(summarize(await check('return Math.floor(Math.random() * 32)', invariant))).toBe(verdict)
 })
 
+test('branches that are too many to try are a gap', async () => {
+  const { verdict } = await check(
+    'const r = Math.random(); for (let i = 1; i < 40; i++) if (r < i / 40) break',
+  )
+  expect(verdict.gaps).toMatchObject([{ place: { line: 2 } }])
+})
+
 test('values that are too many to try, and too few for an id, are a gap', async () => {
   const { verdict } = await check('return 8000 + Math.floor(Math.random() * 1000)', 'ann !== 8080')
   expect(verdict.gaps).toMatchObject([{ place: { line: 2 } }])

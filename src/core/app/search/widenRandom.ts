@@ -5,7 +5,7 @@
  * | what changes | what the next search tries |
  * |---|---|
  * | a branch, or data that has few values | each of them, at each draw |
- * | data that has more values | the least and the greatest, at each draw, which leaves a gap unless it is a time |
+ * | data that has more values | each of them in a small check, and otherwise the least and the greatest, which leaves a gap unless it is a time |
  * | a delay, or a number that has countless values | runs in which all such draws are low, and all are high |
  * | the letters of an id | nothing more, because ids don't collide |
  */
@@ -90,6 +90,7 @@ function examine(
   const draws = Math.max(...recorded.map(countDraws))
   if (outcomes.length > 2 && outcomes.length ** draws >= ID_VALUES) return []
   const branches = findBranches(samples, tryWith)
+  if (branches.length > MAX_VALUES) return name('skipped', ...branches)
   if (outcomes.length > 1 && outcomes.length <= MAX_VALUES) return name(...outcomes, ...branches)
   const isCountless = outcomes.length > 1 && !isAlike(tryWith(0.382), tryWith(0.382 + 2 / ID_VALUES))
   if (isCountless && pick(({ data }) => data.replace(/[\d.e-]/g, '')).length > 2) return []
@@ -105,7 +106,7 @@ function examine(
   return doDelaysMatter && pick(({ delays }) => delays).length > 1 ? name('sample', 'biased') : []
 }
 
-/** Returns a value for each way through the code, or nothing if there is only one. */
+/** Returns a value for each way through the code, or nothing if there is only one. It stops beyond `MAX_VALUES`. */
 function findBranches(
   samples: readonly { readonly value: number; readonly step: Step }[],
   tryWith: (value: number) => Step,
