@@ -24,7 +24,7 @@ test.each([
   ['a query is wrong', appBlock('a', BUG, FIX).replace('SELECT owner', 'SELECT onwer'), [3, '✗6', '✓18']],
   ['a block imports a file', fence('ts app id=a', "\nimport { a } from './note.md'\na()"), [3, '✗5']],
   ['a block has no check', appBlock('a', FIX) + appBlock('b'), [1, '✓17', '✗20']],
-  ['a block has no id', appBlock('a', FIX).replace(' id=a', ''), [1]],
+  ['a block has no id', appBlock('a', FIX).replace(' id=a', ''), [4]],
 ])('%s', (_, text, expected) => {
   expect(run(text)).toEqual(expected)
 })

@@ -51,6 +51,12 @@ test.each([
     1,
     'oops',
   ],
+  [
+    "a cell that doesn't run",
+    `${DESIGN + search()}<details><summary>More</summary>\n${search()}</details>`,
+    4,
+    'note.md: ',
+  ],
   ['a repeated invariant', DESIGN.replace('Positive:', 'Small:') + search(), 3, 'note.md:7'],
 ])('%s', (_, text, status, named) => {
   expect(run(text)).toEqual({ status, output: expect.stringContaining(named) })
@@ -63,7 +69,6 @@ test.each([
   ['a failed expect in a trial', fence('ts id=a', trial('deliver all; expect Small')), 'expect Small'],
   ['a recorded verdict that differs', search('\n----\nSmall  held in all 3 states'), '----'],
   ['a recorded value that differs', fence('ts id=a', '6 * 7\n---- 2.0\n41'), '----'],
-  ["a cell that doesn't run", `<details><summary>More</summary>\n${search()}</details>`, 'note.md: '],
 ])('%s fails only with --fail-on-warning', (_, cell, named) => {
   const text = DESIGN + search() + cell
   expect(run(text)).toEqual({ status: 0, output: expect.stringContaining(named) })
