@@ -47,7 +47,7 @@ test("a driver's own timeout has no code", async () => {
   expect(code).toBe(0)
 })
 
-test('a pass warns about a release inside a transaction, and about two databases', async () => {
+test('a pass warns about a release inside a transaction, and lists two databases as an accepted gap', async () => {
   const { output } = await runReal(`
     const db = createPostgres(''), redis = createRedis(), other = new Redis('redis://cache/1')
     async function ann() {
@@ -59,8 +59,8 @@ test('a pass warns about a release inside a transaction, and about two databases
       await redis.get('n')
       await other.get('n')
     }
-    checkApp('test', { requests: { ann }, atEnd: { Any: () => true } })`)
-  expect(output).toContain('with 2 warnings')
+    checkApp('test', { requests: { ann }, atEnd: { Any: () => true }, accept: ['addresses'] })`)
+  expect(output).toMatch(/with 1 warning.*accepted:.*inside\s+a\s+transaction/s)
 })
 
 /** Returns the verdict on one request. The simulation refuses the schema, so it adds no warnings of its own. */

@@ -100,6 +100,13 @@ export const POSTGRES: Record<string, Fragment> = {
     await attempt(() => waiter.query('SELECT 1 FROM c FOR UPDATE')); await holder.query('ROLLBACK')`,
     options: {},
   },
+  'settings among the options': {
+    code: `const holder = await openClient()
+    const waiter = await openClient({ options: '«-c lock_timeout=200¦-cstatement_timeout=200ms¦--lock_timeout=200»' })
+    await holder.query('BEGIN'); await holder.query('SELECT 1 FROM c FOR UPDATE')
+    await attempt(() => waiter.query('SELECT 1 FROM c FOR UPDATE')); await holder.query('ROLLBACK')`,
+    options: {},
+  },
   'a query timeout': {
     code: `const [holder, waiter] = [await openClient(), await openClient({ query_timeout: 50 })]
     await holder.query('BEGIN'); await holder.query('SELECT 1 FROM c FOR UPDATE')
@@ -143,6 +150,8 @@ export const REDIS: Record<string, Fragment> = {
   prefix: `const ownRedis = keep(«redis.duplicate({ keyPrefix: 'p:' })¦new Redis({ ...REDIS, keyPrefix: 'p:' })»)
     see(await ownRedis.«incr('n')¦mget('n', 'm')¦multi().incr('n').exec()»); see(await ownRedis.eval('return KEYS[1]', 1, 'n'))
     see(await redis.get('p:n'))`,
+  stringNumbers: `const ownRedis = keep(redis.duplicate({ stringNumbers: true }))
+    see(await ownRedis.«incr('n')¦multi().incr('n').exec()¦pipeline().exists('n').exec()»); see(await ownRedis.eval('return { 1, 2 }', 0))`,
   scripts: `const add = { numberOfKeys: 1, lua: "return redis.call('incrby', KEYS[1], ARGV[1])" }
     const ownRedis = keep(redis.duplicate({ scripts: { add } })); redis.defineCommand('add', add)
     see(await «redis¦ownRedis».«add('n', 2)¦pipeline().add('n', 2).exec()»)`,
