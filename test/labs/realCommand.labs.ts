@@ -66,7 +66,7 @@ test('a notebook needs --trust, and its errors have the lines of its file', asyn
 
 test.each([
   ['without an id', 'ts app', ['--fail-on-warning'], 1],
-  ['without an id', 'ts app', [], 0],
+  ['without an id', 'ts app', [], 4],
   ['that is malformed', 'ts id=second app', [], 2],
 ])('a block %s is reported as in the simulation', async (_, fence, flags, code) => {
   const good = `const redis = createRedis()
