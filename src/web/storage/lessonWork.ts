@@ -6,7 +6,7 @@ export interface LessonWork {
   readonly changed: ChangedCells
   /** The edited files of each protocol. */
   readonly edits: { readonly [protocol: string]: Sources }
-  /** All files of each edited protocol, as they were before its first edit. The original files stand in for a missing copy. */
+  /** All files of each edited protocol, as they were before its first edit. Without a copy, the originals are used. */
   readonly copies?: LessonWork['edits']
   readonly moves: { readonly [challenge: string]: readonly string[] }
 }

@@ -32,7 +32,7 @@ const ID_VALUES = 1e6
 /** A branch is found by bisection, unless it is narrower than this. */
 const RESOLUTION = 2 ** -24
 
-/** What a process does in one event. */
+/** The behavior of a process in one event. */
 interface Step {
   readonly branches: string
   readonly data: string

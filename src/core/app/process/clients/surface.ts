@@ -15,7 +15,7 @@ export interface OptionNames {
 
 /** The members of a real object that its simulation lacks. */
 export interface MissingMembers {
-  /** Reading one gives a warning, and undefined. */
+  /** Reading one reports a gap, and returns undefined. */
   readonly properties?: readonly string[]
   /** Calling one is refused. */
   readonly methods?: readonly string[]
@@ -57,12 +57,12 @@ export function requireClientOptions(options: object, { accepted, unsimulated }:
   })
 }
 
-/** Warns about each of `names` that is set in a URL or in an argument. The real client ignores an unknown name there. */
+/** Reports a gap for each of `names` that is set in a URL or in an argument. The real client ignores an unknown name there. */
 export function warnOfOptions(options: object, names: readonly string[]): void {
   for (const name of listSet(options, names)) warnUnsimulated(name)
 }
 
-/** Returns a client's `options`. The real client would act on a change to them, so that gets a warning. */
+/** Returns a client's `options`. The real client would act on a change to them, so that is a gap. */
 export function exposeOptions(options: object): object {
   const warnOfChange = (_: object, name: string | symbol): boolean => {
     warnUnsimulated(`options.${String(name)} = …`)
