@@ -1345,7 +1345,7 @@ raft-election-watched:
         never one either.
 
 raft-log:
-  title: Raft
+  title: Raft log replication
   says: A leader copies commands to every server's log, and commits each once a majority has stored it.
   lesson: raft-log
   cluster: n1 n2 n3 n4 n5 delay=10

@@ -1,6 +1,13 @@
 /** A hook for an input line with history and completion. */
 import { useState } from 'react'
-import { EMPTY_PROMPT, insertedLines, type Prompt, type Prompted, press } from '../lines/prompt.ts'
+import {
+  EMPTY_PROMPT,
+  insertedLines,
+  type Prompt,
+  type Prompted,
+  press,
+  recallLine,
+} from '../lines/prompt.ts'
 import { everyAction, useInterrupt, useKeys } from './keys.tsx'
 
 interface PromptOptions {
@@ -21,7 +28,10 @@ interface PromptOptions {
   readonly pageDown: () => void
 }
 
-export function usePrompt(options: PromptOptions): readonly [Prompt, (text: string) => void] {
+/** Replaces the text. A `recalled` line keeps its place in the history. */
+export type Fill = (text: string, origin?: 'recalled') => void
+
+export function usePrompt(options: PromptOptions): readonly [Prompt, Fill] {
   const { isActive, complete, submit, leave, pageUp, pageDown } = options
   const [typed, setTyped] = useState(() => startPrompt(options.draft ?? ''))
   const prompt = { ...typed, history: options.history, examples: options.examples ?? [] }
@@ -55,7 +65,10 @@ export function usePrompt(options: PromptOptions): readonly [Prompt, (text: stri
     return true
   })
 
-  return [prompt, (text) => setTyped(startPrompt(text))]
+  return [
+    prompt,
+    (text, origin) => setTyped(origin === 'recalled' ? recallLine(prompt, text) : startPrompt(text)),
+  ]
 }
 
 function startPrompt(text: string): Prompt {

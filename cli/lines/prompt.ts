@@ -9,10 +9,9 @@ import { actionFor } from '../terminal/keys.ts'
 import { boxLines, textBox } from './lesson/textBox.ts'
 import { continues, isUnfinished } from './statements.ts'
 
-export interface Prompt {
-  readonly text: string
-  /** The insertion point, as a code unit offset into `text`. Always on a character boundary. */
-  readonly cursor: number
+export interface Prompt extends Caret {
+  /** The texts that undo returns to, oldest first. Typing on is part of the edit before it. */
+  readonly earlier?: readonly Caret[]
   /** The previously submitted lines, oldest first. */
   readonly history: readonly string[]
   /** The suggested lines, which come after the line that is being typed. */
@@ -53,8 +52,12 @@ export function press(prompt: Prompt, key: KeyPress, complete: Complete): Prompt
     case 'pageUp':
     case 'pageDown':
       return typing(prompt)
+    case 'undo': {
+      const { earlier = [] } = prompt
+      return typing({ ...withCaret(prompt, earlier.at(-1) ?? prompt), earlier: earlier.slice(0, -1) })
+    }
     default:
-      return typing(withCaret(prompt, applyEdit(prompt, action, 0, prompt.text.length)))
+      return typing(remember(prompt, withCaret(prompt, applyEdit(prompt, action))))
   }
 }
 
@@ -128,7 +131,11 @@ function submit(prompt: Prompt): Prompted {
   const line = prompt.text.trim()
   if (line === '') return typing(prompt)
   const history = prompt.history.at(-1) === line ? prompt.history : [...prompt.history, line].slice(-500)
-  return { prompt: { ...EMPTY_PROMPT, history }, submitted: line, left: false }
+  return {
+    prompt: { ...EMPTY_PROMPT, history, ...(prompt.erased && { erased: prompt.erased }) },
+    submitted: line,
+    left: false,
+  }
 }
 
 function insert(prompt: Prompt, text: string): Prompt {
@@ -137,7 +144,20 @@ function insert(prompt: Prompt, text: string): Prompt {
 
 /** A recalled line that is changed becomes the line that is being typed. */
 function withCaret(prompt: Prompt, caret: Caret): Prompt {
-  return { ...prompt, ...caret, back: caret.text === prompt.text ? prompt.back : 0 }
+  const { text, cursor, erased } = caret
+  return { ...prompt, text, cursor, ...(erased && { erased }), back: text === prompt.text ? prompt.back : 0 }
+}
+
+function remember({ text, cursor, earlier = [] }: Prompt, next: Prompt): Prompt {
+  return next.text === text ? next : { ...next, earlier: [...earlier, { text, cursor }].slice(-MAX_UNDO) }
+}
+
+const MAX_UNDO = 200
+
+/** Fills in a line that a search has found, so that Up and Down lead to the lines around it. */
+export function recallLine(prompt: Prompt, line: string): Prompt {
+  const back = prompt.history.length - prompt.history.lastIndexOf(line)
+  return remember(prompt, { ...prompt, text: line, cursor: line.length, back, draft: '' })
 }
 
 /** Returns each line once, starting with the most recent. */

@@ -5,15 +5,15 @@ import { type Line, plain, toned } from '../../src/core/base/views/view.ts'
 import { textWidth } from '../../src/core/draw/wrap.ts'
 import { examplesOf } from '../../src/core/scenario/examples.ts'
 import { isFunctionName } from '../../src/core/scenario/functionHelp.ts'
-import { findVerb, listVerbs, writeUsage } from '../../src/core/scenario/prompt/verbs.ts'
-import { findCommand, type Session } from '../../src/core/scenario/session.ts'
+import { findCommand, findCommandOrAlias, findFixedCommand } from '../../src/core/scenario/selectCommand.ts'
+import type { Session } from '../../src/core/scenario/session.ts'
+import { findVerb, listVerbs, writeUsage } from '../../src/core/scenario/verbs/verbs.ts'
 import { completeTypeScript } from '../../src/lessons/run/completion.ts'
-import { settingsLines } from './settingsLines.ts'
 import { wrapAfter } from './wrapAfter.ts'
 
 const TOPICS: readonly (readonly [topic: string, commands: string])[] = [
-  [phrase('Advance'), 'run  step  deliver  fire  watch'],
-  [phrase('Faults'), 'crash  partition  drop  dup  delay  pause  clock  simulate'],
+  [phrase('Advance'), 'run  step  deliver  timeout  watch'],
+  [phrase('Faults'), 'crash  partition  slow  pause  drop  dup  delay  clock  simulate'],
   [phrase('Repairs'), 'restart  heal  resume'],
   [phrase('Inspect'), 'status  leader  log  messages  timeline  why  show code'],
   [phrase('Rewind'), 'undo  back  reset  save  load'],
@@ -32,9 +32,12 @@ export const GLOBALS: ReadonlyMap<string, string> = new Map([
 export function withoutHelpSyntax(line: string, session: Session): string {
   const name = (/^([\w$.[\]-]+) ?\?\??$/.exec(line) ?? /^help\(([\w$.-]*)\)$/.exec(line))?.[1]
   if (name === undefined) return line
-  if (name === '' || GLOBALS.has(name) || findCommand(session.commands, name)) return `help ${name}`.trim()
+  if (name === '' || GLOBALS.has(name) || findFixedCommand(session.commands, name))
+    return `help ${name}`.trim()
   if (findVerb(session, name) || name === 'experiments' || isFunctionName(name)) return `help ${name}`
-  if (propertyMeaning(name, session) !== null) return `help ${name}`
+  // `why?` is a question of its own.
+  const command = findCommandOrAlias(session.commands, name)
+  if (propertyMeaning(name, session) !== null || (command && command.name !== 'why')) return `help ${name}`
   const { rules, params } = session.run?.model.protocol ?? {}
   if (Object.hasOwn({ ...rules, ...params }, name.replace(/^rule\./, ''))) return `settings ${name}`
   return session.protocols.some((one) => one.name === name) ? `help ${name}` : name
@@ -45,26 +48,21 @@ export function propertyMeaning(name: string, { run }: Session): string | null {
   return run?.model.properties.find((property) => property.name === name)?.says ?? null
 }
 
-/** Returns null unless the line is `settings`, or `help`, alone or with a command, a global or a property. */
+/** Returns null unless the line is `help`, alone or with a command or a global. */
 export function promptHelp(line: string, session: Session, width: number): Line[] | null {
   const [first = '', name, ...rest] = line.trim().split(/\s+/)
-  if (first === 'settings' && rest.length === 0) return settingsLines(session, name ?? '', width)
   if (findCommand(session.commands, first)?.name !== 'help' || rest.length > 0) return null
   if (name === undefined) return overview(session, width)
-  if (name === 'settings') return settingsLines(session, '', width)
   const meaning = GLOBALS.get(name)
   if (meaning !== undefined)
     return [plain(t(meaning)), ...fieldLines(name, session)].flatMap((one) => wrapAfter('', one, width))
-  const property = propertyMeaning(name, session)
-  if (property !== null)
-    return wrapAfter('', [...toned('code', name), ...plain(` · ${say(property)}`)], width)
-  const command = findCommand(session.commands, name)
-  if (command === undefined || command.name === 'reset') return null
+  const command = (findVerb(session, name) ? findFixedCommand : findCommandOrAlias)(session.commands, name)
+  if (command === undefined) return null
   const { usage, says, shorthands } = command
   return [
     ...wrapAfter('', toned('strong', usage), width),
     ...wrapAfter('', plain(say(says)), width),
-    ...exampleLines(name, session, width),
+    ...exampleLines(command.name, session, width),
     ...(shorthands === undefined ? [] : wrapAfter('', toned('dim', say(shorthands)), width)),
   ]
 }

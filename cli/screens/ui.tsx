@@ -25,6 +25,7 @@ import { NotebookStorageContext } from '../hooks/notebookStorage.ts'
 import { ScreenStack } from '../hooks/screenStack.ts'
 import { onEndProcess } from '../limits/endProcess.ts'
 import { lastItem } from '../lines/map/mapProgress.ts'
+import { withKnownKeyCodes } from '../terminal/keyPresses.ts'
 import { asciiText } from '../terminal/theme.ts'
 import { App } from './App.tsx'
 import { homeScreens } from './homeScreens.tsx'
@@ -251,6 +252,8 @@ async function show(
   process.stdout.write('\r')
   const originalWrite = process.stdout.write
   if (setting.ascii) process.stdout.write = asciiWrite(process.stdout)
+  const originalRead = process.stdin.read
+  process.stdin.read = (size) => withKnownKeyCodes(originalRead.call(process.stdin, size))
   const instance = render(
     <EditContext value={editorIn(setting)}>
       <NotebookStorageContext value={storage}>
@@ -282,6 +285,7 @@ async function show(
     onEndProcess(null)
     process.removeListener('uncaughtException', crash)
     process.stdout.write = originalWrite
+    process.stdin.read = originalRead
   }
 }
 

@@ -6,6 +6,8 @@ import type { EditingAction } from './bindings/inputKeys.ts'
 export interface Caret {
   readonly text: string
   readonly cursor: number
+  /** The word or the part of a line that was erased last, which Ctrl-Y inserts. */
+  readonly erased?: string | undefined
 }
 
 /** Returns the end offset of the grapheme cluster that starts at `at`. */
@@ -18,8 +20,11 @@ export function insertAt({ text, cursor }: Caret, added: string): Caret {
   return { text: text.slice(0, cursor) + added + text.slice(cursor), cursor: cursor + added.length }
 }
 
-/** `start` and `end` are the offsets at which the cursor's line starts and ends. */
-export function applyEdit({ text, cursor }: Caret, action: EditingAction, start: number, end: number): Caret {
+/** In a text of several lines, the keys for a line act on the one that has the cursor. */
+export function applyEdit(caret: Caret, action: EditingAction): Caret {
+  const { text, cursor } = caret
+  const start = text.slice(0, cursor).lastIndexOf('\n') + 1
+  const end = `${text}\n`.indexOf('\n', cursor)
   const before = cursor - (graphemes(text.slice(0, cursor)).at(-1)?.length ?? 0)
   const after = edgeAfter(text, cursor)
   const wordBefore = (): number => /\S*\s*$/.exec(text.slice(0, cursor))!.index
@@ -27,6 +32,8 @@ export function applyEdit({ text, cursor }: Caret, action: EditingAction, start:
     text: text.slice(0, from) + text.slice(to),
     cursor: from,
   })
+  const cut = (from: number, to: number): Caret =>
+    from === to ? caret : { ...erase(from, to), erased: text.slice(from, to) }
   switch (action) {
     case 'left':
       return { text, cursor: before }
@@ -45,11 +52,13 @@ export function applyEdit({ text, cursor }: Caret, action: EditingAction, start:
     case 'eraseNext':
       return erase(cursor, after)
     case 'eraseWord':
-      return erase(wordBefore(), cursor)
+      return cut(wordBefore(), cursor)
     case 'eraseToStart':
-      return erase(start, cursor)
+      return cut(start, cursor)
     case 'eraseToEnd':
       // At the end of a line, this joins it with the next one, as in most editors.
-      return erase(cursor, cursor === end ? after : end)
+      return cut(cursor, cursor === end ? after : end)
+    case 'restore':
+      return insertAt(caret, caret.erased ?? '')
   }
 }

@@ -40,6 +40,11 @@ export function parseKeys(input: string, flags: InkKeyFlags): KeyPress[] {
   return graphemes(input).map(keyForText)
 }
 
+/** Rewrites xterm's code for a modified key, which Ghostty sends for Shift-Enter, as kitty's, because Ink drops the former. */
+export function withKnownKeyCodes<Chunk>(chunk: Chunk): Chunk | string {
+  return typeof chunk === 'string' ? chunk.replace(/\u001b\[27;(\d+);(\d+)~/g, '\u001b[$2;$1u') : chunk
+}
+
 function addModifiers(name: string, flags: InkKeyFlags): string {
   if (name === 'tab') return flags.shift ? 'shift-tab' : 'tab'
   if (name === 'enter' && flags.shift) return 'shift-enter'

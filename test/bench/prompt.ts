@@ -5,6 +5,7 @@ import type { Session } from '../../src/core/scenario/session.ts'
 import { type Figures, quantile, timed } from './measure.ts'
 
 const VERB = 'write x 1'
+const LONG_FORM = ['request client n1 write key=x value=1', 'run until reply=write_ok']
 const PAIRS = 9
 /** One line is too quick for the CPU clock. */
 const LINES_PER_SAMPLE = 200
@@ -13,11 +14,9 @@ export const promptRows: { readonly [name: string]: () => Figures } = {
   'prompt: a verb beside its long form'() {
     const elected = newSession()
     for (const line of ['cluster raft-kv n1 n2 n3 n4 n5', 'run 500ms']) elected.execute(line)
-    const answerVerb = (session: Session) => answerLine(session, VERB, 'screen')
-    const commands = answerVerb(elected.copy()).commands!
-    const executeLongForm = (session: Session) =>
-      commands.map((command) => answerLine(session, command, 'screen'))
-    const executeSilently = (session: Session) => commands.map((command) => session.execute(command))
+    const answerVerb = (session: Session) => answerLine(session, VERB)
+    const executeLongForm = (session: Session) => LONG_FORM.map((command) => answerLine(session, command))
+    const executeSilently = (session: Session) => LONG_FORM.map((command) => session.execute(command))
     const measurePair = () => ({
       silent: msPerLine(elected, executeSilently),
       long: msPerLine(elected, executeLongForm),
@@ -27,7 +26,6 @@ export const promptRows: { readonly [name: string]: () => Figures } = {
     const pairs = Array.from({ length: PAIRS + 1 }, measurePair).slice(1)
     const median = (figure: (pair: (typeof pairs)[number]) => number) => quantile(pairs.map(figure), 0.5)
     return {
-      'the long form': commands.join('; '),
       'the long form on five Raft servers, CPU ms': median(({ long }) => long),
       [`${VERB}, CPU ms`]: median(({ verb }) => verb),
       'times the long form [<= 2]': median(({ verb, long }) => verb / long),

@@ -10,6 +10,11 @@ const SHAPES: { readonly [name: string]: readonly [first: string, round: (i: num
     'cluster two-phase-commit',
     (i) => [...transaction(i), `expect sent vote from rm1 tx=t${i}`, 'check AC1'],
   ],
+  'with sparse checks': [
+    'cluster two-phase-commit',
+    (i) => [...transaction(i), ...(i % 5 === 4 ? ['check AC1 AC2'] : [])],
+  ],
+  verbs: ['cluster single-copy-register', (i) => [`put v${i}`]],
   requests: ['cluster single-copy-register', (i) => [`request c${i % 2} s1 put value=v${i}`, 'deliver all']],
   timers: ['cluster raft-key-value', () => ['run 20ms']],
 }
@@ -24,7 +29,7 @@ export const scenarioRows: { readonly [name: string]: () => Figures } = {
       return [
         [`${name}: CPU s, MB at 800`, `${short.seconds.toFixed(2)}, ${short.megabytes}`],
         [`${name}: CPU s, MB at 8,000 (400)`, `${long.seconds.toFixed(2)}, ${long.megabytes}`],
-        [`${name}: CPU ratio (11)`, long.seconds / short.seconds],
+        [`${name}: CPU ratio (${name === 'with expect and check' ? 5 : 11})`, long.seconds / short.seconds],
       ]
     })
     return Object.fromEntries(figures)

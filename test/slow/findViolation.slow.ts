@@ -4,7 +4,7 @@
  */
 import { afterAll, expect, test } from 'vitest'
 import { alternatives, protocols } from '../../src/core/protocols/index.ts'
-import { planViolationSearch } from '../../src/core/scenario/prompt/findViolation.ts'
+import { planViolationSearch } from '../../src/core/scenario/find/findViolation.ts'
 import { shardOf } from '../content/parts.ts'
 import { listViolated, listViolatedIfCorrect, startSession } from '../core/scenario/prompt/violationPlans.ts'
 

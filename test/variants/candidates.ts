@@ -2,7 +2,7 @@
 import { join } from 'node:path'
 import { tokenOf } from '../../src/core/run/trace/token.ts'
 import { commands } from '../../src/core/scenario/commands/index.ts'
-import { replaceRules } from '../../src/core/scenario/prompt/rehearsal.ts'
+import { replaceRules } from '../../src/core/scenario/find/rehearsal.ts'
 import { changesRun, effectOf } from '../../src/core/scenario/session.ts'
 import type { RuleOverride } from '../../src/core/world/model.ts'
 import { variant } from '../../src/core/world/protocol.ts'

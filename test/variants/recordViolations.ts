@@ -1,6 +1,6 @@
 /**
- * Rewrites `knownViolations.ts` with commands for each faulty variant that the quick search misses. Run it with
- * `npm run violations`. Arguments select variants by name, and the other entries are kept.
+ * Writes `lessons/known-violations.json` anew, with commands for each faulty variant that the quick search misses. Run it
+ * with `npm run violations`.
  */
 import { writeFileSync } from 'node:fs'
 import { join } from 'node:path'
@@ -8,43 +8,42 @@ import { catchError } from '../../src/core/base/errors.ts'
 import { alternatives, protocols } from '../../src/core/protocols/index.ts'
 import { commands } from '../../src/core/scenario/commands/index.ts'
 import { findTolerance } from '../../src/core/scenario/faultModel.ts'
+import {
+  KNOWN_VIOLATIONS,
+  MAX_KNOWN_STATES,
+  QUICK,
+  searchAfter,
+} from '../../src/core/scenario/find/findViolation.ts'
+import { Rehearsal, replaceRules } from '../../src/core/scenario/find/rehearsal.ts'
 import { ScenarioProblem } from '../../src/core/scenario/problem.ts'
-import { MAX_KNOWN_STATES, QUICK, searchAfter } from '../../src/core/scenario/prompt/findViolation.ts'
-import { KNOWN_VIOLATIONS } from '../../src/core/scenario/prompt/knownViolations.ts'
-import { Rehearsal, replaceRules } from '../../src/core/scenario/prompt/rehearsal.ts'
 import { type Result, Session } from '../../src/core/scenario/session.ts'
 import type { RuleOverride } from '../../src/core/world/model.ts'
 import { packageRoot } from '../../src/host/files/packageRoot.ts'
 import { type Candidate, listCandidates } from './candidates.ts'
 
-const FILE = join(packageRoot(), 'src/core/scenario/prompt/knownViolations.ts')
-const HEADER = `/**
- * The commands that expose each faulty variant that the quick search misses, or null if none are known.
- * \`npm run violations\` generates this file.
- */
-export const KNOWN_VIOLATIONS: { readonly [variant: string]: readonly string[] | null } = `
+const FILE = join(packageRoot(), 'lessons/known-violations.json')
 
 const MAX_STATES = 300_000
 /** The correct protocol must pass this many runs, which begin with the seed that exposes the variant. */
 const CONTROL_SEEDS = 30
 
-const filters = process.argv.slice(2)
 const controls = new Map<string, Result['verdicts']>()
-const known = new Map(Object.entries(KNOWN_VIOLATIONS))
-const faultyVariants = new Map(
-  alternatives.filter(({ safe }) => !safe).map((one) => [`${one.protocol} ${one.rule}=${one.name}`, one]),
-)
+const rows: string[] = []
 
-for (const [key, faulty] of faultyVariants) {
-  if (filters.length > 0 && !filters.some((word) => key.includes(word))) continue
+for (const faulty of alternatives.filter(({ safe }) => !safe)) {
+  const key = `${faulty.protocol} ${faulty.rule}=${faulty.name}`
   const { session } = play([`cluster ${key.replace(' ', ' rule.')}`])!
-  if (searchAfter(new Rehearsal(session), [], QUICK) === null) known.set(key, findCommands(faulty))
-  else known.delete(key)
-  console.log(key, known.has(key) ? (known.get(key)?.at(-1) ?? 'NOT FOUND') : 'quick')
-  const entries = [...faultyVariants.keys()]
-    .filter((one) => known.has(one))
-    .map((one) => [one, known.get(one)])
-  writeFileSync(FILE, `${HEADER}${JSON.stringify(Object.fromEntries(entries), null, 1)}\n`)
+  const isQuick = searchAfter(new Rehearsal(session), [], QUICK) !== null
+  const lines = isQuick ? null : (confirm(KNOWN_VIOLATIONS[key]) ?? findCommands(faulty))
+  if (!isQuick) rows.push(`  ${JSON.stringify(key)}: ${JSON.stringify(lines)}`)
+  console.log(key, isQuick ? 'quick' : (lines?.at(-1) ?? 'NOT FOUND'))
+}
+writeFileSync(FILE, `{\n${rows.join(',\n')}\n}\n`)
+
+/** The present commands are tried first, since finding others can take minutes. */
+function confirm(lines: readonly string[] | null = null): readonly string[] | null {
+  const isExposed = lines !== null && play(lines)?.verdicts.some(isViolated) === true
+  return isExposed && !judgeCorrect(lines).some(isViolated) ? lines : null
 }
 
 function findCommands(faulty: RuleOverride): readonly string[] | null {

@@ -276,3 +276,43 @@ describe("a stranger's token", () => {
     expect(JSON.stringify(scene).length).toBeLessThan(50_000)
   })
 })
+
+describe('the list of lines', () => {
+  const type = (viewer: Viewer, line: string) => viewer.ask({ kind: 'execute', line, width: 80 })
+  const isDown = ({ scene }: Viewer) => scene.nodes.map(({ mood }) => mood === 'down')
+
+  function afterClick(): Viewer {
+    const viewer = new Viewer({ lines: ['cluster raft-kv'] })
+    type(viewer, 'write x 1')
+    viewer.act({ kind: 'crash', node: 'n3' })
+    return viewer
+  }
+
+  test('undo takes back a click, and keeps the write before it', () => {
+    const viewer = afterClick()
+    type(viewer, 'undo')
+    expect(isDown(viewer)).toEqual([false, false, false])
+    expect(JSON.stringify(type(viewer, 'read x').output)).toContain('value=1')
+  })
+
+  test("undo leaves a tour's own lines alone", () => {
+    const viewer = new Viewer({ lines: ['cluster raft-kv', 'write x 1', 'crash n3'] })
+    type(viewer, 'undo')
+    expect(isDown(viewer)).toEqual([false, false, true])
+  })
+
+  test.each(['break 1', 'preVote=true'])('%s repeats a click, also from a link', (line) => {
+    const viewer = afterClick()
+    for (const one of [new Viewer({ token: viewer.ask({ kind: 'share' }).token! }), viewer]) {
+      expect(type(one, line).problem).toBeUndefined()
+      expect(isDown(one)).toEqual([false, false, true])
+    }
+  })
+
+  test.each(['write?', 'reset?', 'undo?', 'settings', 'n1.log'])('%s only answers', (line) => {
+    const viewer = afterClick()
+    const { token } = viewer.ask({ kind: 'share' })
+    expect(type(viewer, line).output).not.toHaveLength(0)
+    expect(viewer.ask({ kind: 'share' }).token).toBe(token)
+  })
+})

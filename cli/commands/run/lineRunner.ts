@@ -1,8 +1,8 @@
 /** Runs scenario lines one at a time outside any lesson and displays their progress. */
 
-import type { Audience } from '../../../src/core/scenario/prompt/answerLine.ts'
 import type { QueueAddress } from '../../../src/host/queue/queueAddress.ts'
 import type { KernelClient, Outcome } from '../../../src/lessons/run/kernel/kernel.ts'
+import type { Audience } from '../../../src/lessons/run/kernel/kernelMessages.ts'
 import { NO_LESSON, newKernel } from '../../course/kernels/newSession.ts'
 import type { Io } from '../command.ts'
 import { ProgressMeter } from './progressMeter.ts'

@@ -3,8 +3,10 @@
 import { catchError } from '../../../src/core/base/errors.ts'
 import { t } from '../../../src/core/base/text/language.ts'
 import { linesView } from '../../../src/core/base/views/view.ts'
+import { REPLACES_RUN } from '../../../src/core/scenario/lines/script.ts'
 import { ScenarioProblem } from '../../../src/core/scenario/problem.ts'
-import { findCommand, NOTHING } from '../../../src/core/scenario/session.ts'
+import { findCommand } from '../../../src/core/scenario/selectCommand.ts'
+import { NOTHING } from '../../../src/core/scenario/session.ts'
 import { NotebookWriter } from '../../../src/learner/workspace/notebooks/notebookWriter.ts'
 import { createNotebook } from '../../../src/learner/workspace/notebooks/shelf.ts'
 import { type SessionEntry, withEntry } from '../../../src/lessons/notebook/falseStarts.ts'
@@ -94,10 +96,12 @@ export class RecordingKernel implements KernelClient {
     const typed = this.#startsHistory && /^\s*history\b/.test(line) ? ['history', line] : [line]
     this.#startsHistory = line.trim() === 'history'
     if (this.#startsHistory) return
-    const { commands, run } = this.notebook.session
+    const { run } = this.notebook.session
     const lines = result?.commands ?? typed
+    // TypeScript's `open` stands for the lines of a trial.
+    const language = result?.command !== undefined || REPLACES_RUN.test(lines[0] ?? '') ? 'scenario' : 'ts'
     const blocks = lines.flatMap(
-      (one, i) => typedBlock(one, i === lines.length - 1 && Boolean(result?.view), commands) ?? [],
+      (one, i) => typedBlock(one, i === lines.length - 1 && Boolean(result?.view), language) ?? [],
     )
     this.#entries = withEntry(this.#entries, { blocks, from, to: run?.moments.length ?? 0 })
     this.writer?.add(blocks)

@@ -234,7 +234,7 @@ function sceneOfStep({ scenes, steps }: FigureRun, index: number): Scene {
 
 function networkHeight({ picture, scenes }: FigureRun): number {
   if (picture !== 'stage' && picture !== 'logs') return 0
-  return scenes.some(({ cuts }) => cuts.length > 0) ? MAX_NETWORK_ROWS : 1
+  return scenes.some(({ cuts, slow }) => cuts.length > 0 || slow) ? MAX_NETWORK_ROWS : 1
 }
 
 function networkAt(run: FigureRun, index: number, width: number): Line[] {

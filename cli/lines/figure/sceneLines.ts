@@ -1,11 +1,12 @@
 /** Renders the state of a scene's nodes, either below the lanes of a timeline or as a table. */
 
-import { sayLabel, t } from '../../../src/core/base/text/language.ts'
+import { say, sayLabel, t } from '../../../src/core/base/text/language.ts'
 import type { FigurePicture } from '../../../src/core/base/views/figure.ts'
 import type { Hue, Scene, SceneLevels, SceneMessage, SceneNode } from '../../../src/core/base/views/scene.ts'
 import { type Line, lineText, plain, type Tone, termTone, toned } from '../../../src/core/base/views/view.ts'
 import { type LogRow, logColumns, paintState } from '../../../src/core/draw/live/paintState.ts'
 import { LOOKS } from '../../../src/core/draw/live/paintTiles.ts'
+import { describeDelay } from '../../../src/core/draw/networkNotes.ts'
 import { beside, cell, legend, widest } from '../../../src/core/draw/pictures/cells.ts'
 import { levelRows } from '../../../src/core/draw/pictures/levelRows.ts'
 import { withMarks } from '../../../src/core/draw/pictures/nodeMarks.ts'
@@ -155,12 +156,16 @@ function messageLine({ from, to, label, fate }: SceneMessage): Line {
     : cell('fault', `${from}→${to} ${label} ✗`, 28)
 }
 
-/** Renders the partition and the messages in flight, in at most one line each. */
+/** Renders the faulty links and the messages in flight, in at most one line each. */
 export function networkLines(scene: Scene, picture: FigurePicture, width: number): Line[] {
   const drawn = picture === 'logs' ? carriersOf(scene) : []
   const flying = scene.messages.filter((message) => message.fate !== 'lost' && !drawn.includes(message))
   const lines: Line[] = []
-  if (scene.cuts.length > 0) lines.push(cell('fault', `${t('partition')}  ${partitionText(scene)}`))
+  const faults = [
+    ...(scene.cuts.length > 0 ? [`${t('partition')}  ${partitionText(scene)}`] : []),
+    ...(scene.slow ?? []).map((one) => say(describeDelay(one))),
+  ]
+  if (faults.length > 0) lines.push(cell('fault', faults.join(' · ')))
   if (flying.length > 0) {
     const messages = flying.flatMap((message) => [...plain('  '), ...messageLine(message)])
     lines.push([...toned('dim', t('in flight')), ...messages])

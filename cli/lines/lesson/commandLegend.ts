@@ -4,7 +4,7 @@ import { t } from '../../../src/core/base/text/language.ts'
 import type { Line } from '../../../src/core/base/views/view.ts'
 import { renderView } from '../../../src/core/draw/text.ts'
 import { commands } from '../../../src/core/scenario/commands/index.ts'
-import { findCommand } from '../../../src/core/scenario/session.ts'
+import { findCommand } from '../../../src/core/scenario/selectCommand.ts'
 import { withCurrentName } from '../../../src/migrations/scenario/formerWords.ts'
 
 /** Renders a row for each command in `lines`, with its help, and for each network model or rule that they set. */

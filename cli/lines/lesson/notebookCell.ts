@@ -9,7 +9,6 @@ import { isAppCell, isRun, type RunCell } from '../../../src/lessons/format/less
 import { setupOf } from '../../../src/lessons/format/setup.ts'
 import { type CellState, viewsOf } from '../../../src/lessons/run/cellState.ts'
 import { isWarningView } from '../../../src/lessons/run/cellWarnings.ts'
-import { foldTyped } from '../../../src/lessons/run/typed/typedLines.ts'
 import { dimLine } from '../figure/playing.ts'
 import { type Passage, passageOf, viewPassage } from '../passage.ts'
 import { ownOutcomeLines, tidyView, withShortToken } from './cellOutput.ts'
@@ -73,7 +72,7 @@ function codeLines(cell: RunCell, width: number): Line[] {
   const lines =
     cell.kind === 'ts'
       ? highlight(cell.source, 'ts')
-      : foldTyped(cell.source).split('\n').map(withShortToken).map(highlightCommand)
+      : cell.source.split('\n').map(withShortToken).map(highlightCommand)
   return lines.flatMap((line) => wrapCode(line, width, ''))
 }
 

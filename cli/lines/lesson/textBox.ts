@@ -61,21 +61,12 @@ function applyAction(box: TextBox, action: ActionOf<'edit'>, width: number): Tex
     case 'down':
       return moveVertically(box, 1, width)
     default:
-      return withCaret(box, applyEdit(box, action, lineStart(box), lineEnd(box)))
+      return withCaret(box, applyEdit(box, action))
   }
 }
 
-function withCaret(box: TextBox, { text, cursor }: Caret): TextBox {
-  return { text, cursor, goal: null, before: text === box.text ? box.before : box }
-}
-
-function lineStart({ text, cursor }: TextBox): number {
-  return cursor === 0 ? 0 : text.lastIndexOf('\n', cursor - 1) + 1
-}
-
-function lineEnd({ text, cursor }: TextBox): number {
-  const end = text.indexOf('\n', cursor)
-  return end < 0 ? text.length : end
+function withCaret(box: TextBox, { text, cursor, erased = box.erased }: Caret): TextBox {
+  return { text, cursor, ...(erased && { erased }), goal: null, before: text === box.text ? box.before : box }
 }
 
 /**

@@ -7,6 +7,7 @@ import { nextChoices } from '../../../src/core/run/explore/nextChoices.ts'
 import { ScenarioProblem } from '../../../src/core/scenario/problem.ts'
 import type { Run } from '../../../src/core/scenario/session.ts'
 import type { Choice } from '../../../src/core/world/choice.ts'
+import { isPartitioned } from '../../../src/core/world/faults/links.ts'
 import { TraceCannotContinue, type Walk } from '../../course/walk.ts'
 import { type Mark, useBoard } from '../../hooks/board.ts'
 import type { Notify } from '../../hooks/notice.ts'
@@ -90,5 +91,5 @@ function choicesAt({ model, worlds }: Run, at: number): readonly Choice[] {
   const state = worlds[at]!
   if (model.cluster.names.length <= MAX_SPLIT) return nextChoices(model, state)
   // A budget of one lets the present partition heal, but allows no new one.
-  return nextChoices(model, state, { partitions: state.cut.length > 0 ? 1 : 0 })
+  return nextChoices(model, state, { partitions: isPartitioned(state) ? 1 : 0 })
 }

@@ -138,6 +138,7 @@ function variantWords(position: Position, choice: Choice): Partial<Words> {
 
 function crashWords({ walk: { run }, step }: Position, { node, disk }: Choice & { kind: 'crash' }): Words {
   if (disk === 'cache') return { label: t('Crash it, but lose no writes') }
+  if (disk === 'lost') return { label: t('Crash it, and lose its whole disk') }
   const disks = run === undefined ? [] : disksLeft(run.model, run.worlds[step]!.nodes[node]!.disk, [], 0)
   return {
     label: `${t('Left on its disk:')} ${disks[disk] ?? disk}`,

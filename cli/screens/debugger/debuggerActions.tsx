@@ -7,6 +7,7 @@ import {
   toggleOneWay,
   togglePartition,
 } from '../../../src/core/draw/live/liveActions.ts'
+import { isPartitioned } from '../../../src/core/world/faults/links.ts'
 import type { Lesson } from '../../../src/lessons/format/lesson.ts'
 import type { Walk } from '../../course/walk.ts'
 import { useEditProtocol } from '../../hooks/editProtocol.ts'
@@ -238,10 +239,10 @@ const NEEDS_RUN = { request: '', partition: '', oneWay: '', edit: '', lesson: ''
 /** Returns the menu entries that differ from the key table's. An empty text leaves the entry out. */
 function menuLabels({ open, views }: DebuggerState): KeyLabels<'world'> {
   const { walk, at } = open.trace
-  const isPartitioned = Boolean(walk.run?.worlds[at]?.cut.length)
+  const state = walk.run?.worlds[at]
   return {
     [views.current]: '',
-    ...(isPartitioned && { partition: phrase('Heal the partition'), oneWay: '' }),
+    ...(state && isPartitioned(state) && { partition: phrase('Heal the partition'), oneWay: '' }),
     ...(open.traces.length === 1 && { branches: '' }),
     ...(open.current === 0 && { original: '' }),
     ...(walk.codeAt === undefined && { code: '' }),

@@ -3,7 +3,7 @@
 import { phrase, t } from '../../../src/core/base/text/language.ts'
 import type { OfferedRun } from '../../../src/core/base/views/view.ts'
 import { runsIn } from '../../../src/core/draw/records/recordTable.ts'
-import { STARTS_RUN } from '../../../src/core/scenario/script.ts'
+import { STARTS_RUN } from '../../../src/core/scenario/lines/script.ts'
 import { cellsOf, isRun, type Lesson } from '../../../src/lessons/format/lesson.ts'
 import { isNote } from '../../../src/lessons/notebook/notes.ts'
 import { openedSource } from '../../../src/lessons/run/figure/openedTrial.ts'

@@ -5,11 +5,18 @@ import { viewText } from '../../../src/core/draw/text.ts'
 import { storyOf } from '../../../src/core/run/trace/token.ts'
 import { changedSince, replayRun } from '../../../src/core/scenario/replayRun.ts'
 import type { Setting } from '../../../src/lessons/format/figure/controls.ts'
-import type { Lesson } from '../../../src/lessons/format/lesson.ts'
-import { figureBlocks, type TypedBlock, typedBlock } from '../../../src/lessons/notebook/promptCells.ts'
+import { chainTo, type Lesson } from '../../../src/lessons/format/lesson.ts'
+import {
+  figureBlocks,
+  setupBlocks,
+  type TypedBlock,
+  typedBlock,
+} from '../../../src/lessons/notebook/promptCells.ts'
 import type { Exchange } from '../../../src/lessons/run/savedResults.ts'
+import { chooseLineLanguage } from '../../../src/lessons/run/typed/cellLanguage.ts'
 import { newSession, SESSION_INPUT } from '../../course/kernels/newSession.ts'
 import type { Walk } from '../../course/walk.ts'
+import { declaredIn } from '../../lines/exchange.ts'
 import type { Figure } from '../../lines/figure/describeFigure.ts'
 
 export type Clipping =
@@ -32,10 +39,18 @@ export function clippedBlocks(clipping: Clipping): readonly TypedBlock[] {
   const { lesson, figure, setting, typed } = clipping
   const { commands } = SESSION_INPUT
   const succeeded = typed.filter(({ problem }) => problem === null)
+  // Only a cluster knows its verbs.
+  const session = newSession()
+  for (const { text } of setupBlocks(chainTo(lesson, figure.cell), commands).slice(0, 1))
+    attempt(() => session.execute(text), null)
+  const declares = (name: string): boolean => declaredIn(succeeded).includes(name)
   return [
     origin,
     ...figureBlocks(lesson, figure.cell, setting, commands),
-    ...succeeded.flatMap(({ line, output }) => typedBlock(line, output !== null, commands) ?? []),
+    ...succeeded.flatMap(
+      ({ line, output }) =>
+        typedBlock(line, output !== null, chooseLineLanguage(line, session, declares)) ?? [],
+    ),
   ]
 }
 

@@ -6,6 +6,7 @@ import { catchError, ignoreError } from '../../../src/core/base/errors.ts'
 import { t, tn } from '../../../src/core/base/text/language.ts'
 import type { FigureRun } from '../../../src/core/base/views/figure.ts'
 import { type Line, plain, toned } from '../../../src/core/base/views/view.ts'
+import { changesRun } from '../../../src/core/scenario/session.ts'
 import type { LoadProblem } from '../../../src/host/protocolLoader/loadedProtocols.ts'
 import { changeMarkdown, NotebookProblem } from '../../../src/learner/workspace/notebooks/markdownFile.ts'
 import { cellHash } from '../../../src/learner/workspace/notebooks/outputCache.ts'
@@ -18,18 +19,12 @@ import {
   type NotebookEdit,
 } from '../../../src/lessons/notebook/editNotebook.ts'
 import { type NotebookDocument, parseNotebook } from '../../../src/lessons/notebook/parseNotebook.ts'
-import {
-  type AppliedEdit,
-  applyEdit,
-  joinEdits,
-  revertEdit,
-} from '../../../src/lessons/notebook/reversibleEdits.ts'
+import { type AppliedEdit, applyEdit, revertEdit } from '../../../src/lessons/notebook/reversibleEdits.ts'
 import { INTRO } from '../../../src/lessons/run/applyEdits.ts'
 import type { CellState } from '../../../src/lessons/run/cellState.ts'
 import type { SavedCell } from '../../../src/lessons/run/savedResults.ts'
 import { chooseCellLanguage, findFirstStatement } from '../../../src/lessons/run/typed/cellLanguage.ts'
-import type { CellText } from '../../../src/lessons/run/typed/translateCell.ts'
-import { foldTyped, repeatsRun, unfoldTyped } from '../../../src/lessons/run/typed/typedLines.ts'
+import { isReleasedCell, migrateLines } from '../../../src/migrations/scenario/surplusWords.ts'
 import type { Course } from '../../course/course.ts'
 import { notebookSource, openDocument } from '../../course/documentSource.ts'
 import { edit } from '../../course/editor.ts'
@@ -38,12 +33,11 @@ import type { NotebookStorage } from '../../course/notebookStorage.ts'
 import type { LiveProtocols } from '../../course/protocols/liveProtocols.ts'
 import type { TextKind } from '../../lines/lesson/editorLines.ts'
 import { DRAFT, END } from '../../lines/lesson/pieces.ts'
-import { textBox } from '../../lines/lesson/textBox.ts'
 import { designLine } from '../../lines/lesson/verdictSummaries.ts'
 import { describeChanges, notSavedWords, returnWords } from '../../lines/notebookWords.ts'
 import { DocumentModel } from '../lesson/documentModel.ts'
 import { listNamesAbove } from '../lesson/editing/codeAbove.ts'
-import { type Editable, isEdited, type SaveResult, type Writing } from '../lesson/editing/editable.ts'
+import type { Editable, SaveResult, Writing } from '../lesson/editing/editable.ts'
 import { blockOfPiece, pieceOfBlock } from './blockPieces.ts'
 import { DraftKeeper } from './draftKeeper.ts'
 import { FIRST_PROTOCOL } from './firstProtocol.ts'
@@ -67,8 +61,6 @@ export class NotebookModel extends DocumentModel implements EditedDocument {
   #isLive: boolean
   /** Whether the file has changed since the cells were last brought up to date. */
   #hasChanged = false
-  /** Whether that change was made on this screen. Only then may the commands of the verbs below it be rewritten. */
-  #isEditedHere = false
   /** Whether the searches must run again too, because a save has changed what they check. */
   #isDesignChanged = false
   /** The code that `onNewCode` was last called for, which the page may not show yet. */
@@ -163,13 +155,12 @@ export class NotebookModel extends DocumentModel implements EditedDocument {
     const save = (text: string): SaveResult => {
       const language = this.#chooseLanguage(id, null, languageOfBlock(block), text)
       if (text === '') return this.#apply({ kind: 'remove', block })
-      const stored = language === 'scenario' ? unfoldTyped(text, block.text) : text
-      return this.#apply({ kind: 'replace', block, text: stored, language })
+      return this.#apply({ kind: 'replace', block, text, language })
     }
     if (block.kind === 'title') return { kind: 'title', text: block.text, removal: null, save }
     const { file, line } = this.codeProblem ?? {}
     const row = file === this.lesson.file && line ? line - 1 - block.body.from : -1
-    const text = block.kind === 'scenario' ? foldTyped(block.text) : block.text
+    const text = block.kind === 'scenario' && isReleasedCell(block.id) ? migrateLines(block.text) : block.text
     return { kind: languageOfBlock(block), text, removal: '', save, ...(row >= 0 && { row }) }
   }
 
@@ -197,21 +188,8 @@ export class NotebookModel extends DocumentModel implements EditedDocument {
   #chooseLanguage(id: string, below: string | null, kind: NewBlock['kind'], text: string): NewBlock['kind'] {
     const cell = this.book.runCell(id)
     if ((kind !== 'scenario' && kind !== 'ts') || isAppCell(cell)) return kind
-    if (findFirstStatement(text) === findFirstStatement(foldTyped(cell?.source ?? ''))) return kind
+    if (findFirstStatement(text) === findFirstStatement(cell?.source ?? '')) return kind
     return chooseCellLanguage(text, newSession(), listNamesAbove(this.text, id, below))
-  }
-
-  /** A cell that works and has no typed lines runs as it stands, so that its text stays the same. */
-  override runEdited(id: string): void {
-    const { cell, status } = this.state(id)
-    if ((status === 'done' && !hasTypedLines(cell)) || isAppCell(cell)) this.rerun(id)
-    else this.typedTexts.translateCells([id], () => this.rerun(id))
-  }
-
-  override runAll(last: string | null = null): void {
-    const typed = this.runnable.filter(hasTypedLines).map(({ id }) => id)
-    if (typed.length === 0) super.runAll(last)
-    else this.typedTexts.translateCells(typed, () => super.runAll(last))
   }
 
   typeLines(lines: readonly string[]): void {
@@ -250,29 +228,26 @@ export class NotebookModel extends DocumentModel implements EditedDocument {
     return true
   }
 
-  rewrite(id: string, typed: string, { kind, text }: CellText): void {
-    const block = blockOfPiece(this.lesson, id)
-    const { writing } = this
-    if (block === null || foldTyped(block.text) !== typed || (writing !== null && isEdited(writing))) return
-    // Without a run, the screen can't tell a setting or a verb from TypeScript. So only that guess is corrected.
-    const language = kind === 'scenario' && text !== typed ? kind : languageOfBlock(block)
-    if (kind !== language || text === block.text) return
-    // The file is read again only while no editor is open.
-    this.writing = null
-    const change: NotebookEdit = { kind: 'replace', block, text, language }
-    const wasEditedHere = this.#isEditedHere
-    this.#apply(change)
-    this.#isEditedHere = wasEditedHere
-    const [first, second] = this.#edits.undo.slice(-2)
-    if (first !== undefined && second?.before === first.source && second.edit === change)
-      this.#edits.undo.splice(-2, 2, joinEdits(first, second))
-    const target = writing && this.editable(id)
-    if (target !== null) this.write({ id, below: null, target, box: textBox(target.text) })
-  }
-
-  undoLine(): void {
-    this.revert('undo')
+  removeLines(count: number): boolean {
+    const cells = this.runnable.filter((cell) => cell.kind === 'scenario')
+    const lines = cells.flatMap((cell) => cell.commands.map((command) => ({ ...command, cell })))
+    const { session } = this.kernel.notebook
+    const first = lines
+      .filter(({ text }) => changesRun(text, session) && !/^\s*(?:save|history)\b/.test(text))
+      .at(-count)
+    for (const cell of first ? cells.slice(cells.indexOf(first.cell)).toReversed() : []) {
+      const block = blockOfPiece(this.lesson, cell.id)!
+      const kept = block.text.split('\n').slice(0, Math.max(0, first!.line - 1 - block.body.from))
+      const isEmpty = findFirstStatement(kept.join('\n')) === ''
+      const result = this.#apply(
+        isEmpty ? { kind: 'remove', block } : { kind: 'replace', block, text: kept.join('\n') },
+      )
+      if (result.kind !== 'refused') continue
+      this.message = toned('bad', result.says)
+      return false
+    }
     this.select(END)
+    return true
   }
 
   #apply(change: NotebookEdit): SaveResult {
@@ -282,7 +257,6 @@ export class NotebookModel extends DocumentModel implements EditedDocument {
       changeMarkdown(path, (source) => applyEdit(path, source, change)),
     )
     if (edited instanceof NotebookProblem) return { kind: 'refused', says: notSavedWords(edited) }
-    this.#isEditedHere = true
     this.#reload()
     const isDeleted = change.kind === 'remove' && !edited.isConflict
     if (edited.source !== edited.before) this.#edits.undo.push(edited)
@@ -320,7 +294,6 @@ export class NotebookModel extends DocumentModel implements EditedDocument {
     this.#edits[kind].pop()
     if (edited.source !== edited.before) this.#edits[isUndo ? 'redo' : 'undo'].push(edited)
     this.abort()
-    this.#isEditedHere = true
     this.#reload()
     this.#select(edited)
     const done = isUndo ? t('Undid your last edit. Ctrl-Y redoes it.') : t('Redid your edit.')
@@ -395,18 +368,7 @@ export class NotebookModel extends DocumentModel implements EditedDocument {
 
   protected override settle(): void {
     super.settle()
-    if (!this.#hasChanged || this.isRunning || this.typedTexts.hasWaitingCell) return
-    const mayDiffer = ({ id, source }: RunCell): boolean =>
-      this.state(id).status === 'idle' || repeatsRun(source)
-    const typed =
-      this.#isEditedHere && this.#isLive ? this.runnable.filter(hasTypedLines).filter(mayDiffer) : []
-    this.#isEditedHere = false
-    // Their commands name a node and a reply, which the edit may have changed.
-    if (typed.length > 0)
-      return this.typedTexts.translateCells(
-        typed.map(({ id }) => id),
-        () => this.settle(),
-      )
+    if (!this.#hasChanged || this.isRunning) return
     const runsSearches = this.#isDesignChanged
     this.#hasChanged = this.#isDesignChanged = false
     // It describes the earlier text, and would hide the progress of a search.
@@ -449,10 +411,6 @@ export class NotebookModel extends DocumentModel implements EditedDocument {
     if (this.lesson.notebook.protocol === null) return toned('good', t('Every cell has run.'))
     return designLine(this.text, this.kernel.notebook.cells)
   }
-}
-
-function hasTypedLines({ source }: Cell): boolean {
-  return foldTyped(source) !== source
 }
 
 function contentOf({ blocks, notebook }: NotebookDocument): string {

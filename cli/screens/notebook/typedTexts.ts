@@ -1,6 +1,6 @@
 /**
- * Turns what the learner types into cells, one text at a time: the lines at a notebook's prompt, and the cells that the
- * editor has just saved. A text stays in the queue until the file has it, because an edit may abort the kernel at any time.
+ * Turns the lines at a notebook's prompt into cells, one at a time. A line stays in the queue until the file has it, because
+ * an edit may abort the kernel at any time.
  */
 import { catchError } from '../../../src/core/base/errors.ts'
 import { plain } from '../../../src/core/base/views/view.ts'
@@ -12,9 +12,7 @@ import { typedBlock } from '../../../src/lessons/notebook/promptCells.ts'
 import type { Outcome } from '../../../src/lessons/run/kernel/kernel.ts'
 import type { Exchange } from '../../../src/lessons/run/savedResults.ts'
 import { findFirstStatement } from '../../../src/lessons/run/typed/cellLanguage.ts'
-import type { CellText } from '../../../src/lessons/run/typed/translateCell.ts'
 import { LastingSaves } from '../../course/kernels/lastingSaves.ts'
-import { SESSION_INPUT } from '../../course/kernels/newSession.ts'
 import type { NotebookStorage } from '../../course/notebookStorage.ts'
 import { describeSkipped, exchangeOf } from '../../lines/exchange.ts'
 import { ownOutcomeLines } from '../../lines/lesson/cellOutput.ts'
@@ -28,18 +26,8 @@ export interface EditedDocument extends DocumentModel {
   append(block: NewBlock): string | null
   /** Removes a cell that `append` has just added. Returns false if another edit has come since. */
   takeBack(id: string): boolean
-  /** Replaces the text of a cell as a part of the edit that saved it, unless it is no longer `typed`. */
-  rewrite(id: string, typed: string, translated: CellText): void
-  /** Undoes the latest edit, and stays at the prompt. */
-  undoLine(): void
-}
-
-/** A line at the prompt, whose piece is `END`, or the text of a cell. */
-interface Typed {
-  readonly piece: string
-  readonly text: string
-  /** Called once a cell has been translated, unless the learner has stopped that. */
-  readonly onTranslated?: () => void
+  /** Removes the last `count` lines that change the run, and the scenarios below them. Returns false if the file refuses. */
+  removeLines(count: number): boolean
 }
 
 export class TypedTexts {
@@ -48,7 +36,7 @@ export class TypedTexts {
   /** The lines that the latest line suggests. */
   offers: Exchange['offers']
   readonly saves: LastingSaves
-  #queue: readonly Typed[] = []
+  #queue: readonly string[] = []
   /** The translation of the first text, and the version of the notebook that it is for. */
   #translated: { readonly outcome: Outcome; readonly lesson: Lesson } | null = null
   /** The line whose new cell is running. It is taken back if the cell fails. */
@@ -64,29 +52,13 @@ export class TypedTexts {
 
   /** The lines that aren't in the file yet. */
   get waitingLines(): string[] {
-    return this.#queue.filter(({ piece }) => piece === END).map(({ text }) => text)
-  }
-
-  get hasWaitingCell(): boolean {
-    return this.#queue.some(({ piece }) => piece !== END)
+    return [...this.#queue]
   }
 
   type(lines: readonly string[]): void {
-    this.#queue = [...this.#queue, ...lines.map((text) => ({ piece: END, text }))]
+    this.#queue = [...this.#queue, ...lines]
     this.#isRefused = false
     this.show(null)
-  }
-
-  /** Gives the verbs of saved cells their commands, in order, and then calls `onTranslated`. */
-  translateCells(ids: readonly string[], onTranslated: () => void): void {
-    const cells = ids.map((piece, i) => ({
-      piece,
-      text: this.notebook.editable(piece)?.text ?? '',
-      ...(i === ids.length - 1 && { onTranslated }),
-    }))
-    this.#queue = [...cells, ...this.#queue]
-    this.#translated = null
-    this.notebook.changed()
   }
 
   show(answer: Exchange | null): void {
@@ -102,63 +74,48 @@ export class TypedTexts {
 
   #advance(): void {
     const { notebook } = this
-    const [typed] = this.#queue
-    const { writing } = notebook
-    if (notebook.isRunning || (writing !== null && writing.id !== typed?.piece)) return
+    const [line] = this.#queue
+    if (notebook.isRunning || notebook.writing !== null) return
     if (this.#running !== null) return this.#finishLine(this.#running)
-    if (typed === undefined || (typed.piece === END && this.#isRefused)) return
-    const isLine = typed.piece === END
-    if (isLine && typed.text.startsWith('#')) return this.#addText(typed.text)
-    if (isLine && typed.text === 'undo') return this.#undo()
+    if (line === undefined || this.#isRefused) return
+    if (line.startsWith('#')) return this.#addText(line)
     const translated = this.#translated
     this.#translated = null
-    if (translated?.lesson !== notebook.text) return this.#translate(typed)
-    if (isLine) this.#addLine(typed.text, translated.outcome)
-    else this.#rewriteCell(typed, translated.outcome)
+    if (translated?.lesson === notebook.text) this.#addLine(line, translated.outcome)
+    else this.#translate(line)
   }
 
-  #translate(typed: Typed): void {
+  #translate(line: string): void {
     const { notebook } = this
     const lesson = notebook.text
-    const { commands, declared, last } = readAbove(lesson, typed.piece)
+    const { commands, declared, last } = readAbove(lesson, END)
+    const above = commands.flat()
     const output = last && notebook.state(last.id).output
-    const request = { text: typed.text, above: commands, output, declared, isCell: typed.piece !== END }
     // The notebook gets the trace of a stored run, so that it needs no other file.
-    const isSavedAbove = commands.flat().some((line) => line.trim() === typed.text.replace(/^load/, 'save'))
-    const text =
-      request.isCell || isSavedAbove
-        ? typed.text
-        : catchError(ScenarioProblem, () => this.saves.expand(typed.text, notebook.kernel.notebook.session))
-    if (text instanceof ScenarioProblem) return this.#fail(typed.text, { kind: 'problem', problem: text })
-    notebook.ask({ kind: 'translate', typed: { ...request, text } }, typed.piece, (outcome) => {
-      if (this.#queue[0] === typed) this.#translated = { outcome, lesson }
+    const isSavedAbove = above.some((one) => one.trim() === line.replace(/^load/, 'save'))
+    const text = isSavedAbove
+      ? line
+      : catchError(ScenarioProblem, () => this.saves.expand(line, notebook.kernel.notebook.session))
+    if (text instanceof ScenarioProblem) return this.#fail(line, { kind: 'problem', problem: text })
+    notebook.ask({ kind: 'translate', typed: { text, above, output, declared } }, END, (outcome) => {
+      if (this.#queue[0] === line) this.#translated = { outcome, lesson }
     })
   }
 
-  #rewriteCell({ piece, text, onTranslated }: Typed, outcome: Outcome): void {
-    this.#queue = this.#queue.slice(1)
-    if (outcome.kind === 'done') this.notebook.rewrite(piece, text, outcome.translated!)
-    if (this.notebook.wasStopped) this.#queue = this.#queue.filter((one) => one.piece === END)
-    else if (this.notebook.book.runCell(piece) !== null) onTranslated?.()
-    this.notebook.changed()
-  }
-
   #addText(line: string): void {
-    const block = typedBlock(line, false, SESSION_INPUT.commands)
+    const block = typedBlock(line, false)
     if (block === null) this.#queue = this.#queue.slice(1)
     else this.#append(block)
     this.notebook.changed()
   }
 
-  #undo(): void {
-    this.#queue = this.#queue.slice(1)
-    this.notebook.undoLine()
-  }
-
   #addLine(line: string, outcome: Outcome): void {
     if (outcome.kind !== 'done') return this.#fail(line, outcome)
     const { kind, text, result } = outcome.translated!
-    if (kind === 'scenario' && typedBlock(findFirstStatement(text), false, SESSION_INPUT.commands) === null) {
+    const isUndo = result.command?.name === 'undo' && text !== ''
+    this.#isRefused = isUndo && !this.notebook.removeLines(Number(/\d+/.exec(line)?.[0] ?? 1))
+    if (this.#isRefused) return this.notebook.changed()
+    if (isUndo || (kind === 'scenario' && typedBlock(findFirstStatement(text), false) === null)) {
       this.#queue = this.#queue.slice(1)
       return this.show(exchangeOf(line, { ...outcome, result }, 0, this.notebook.lineWidth))
     }
@@ -206,7 +163,7 @@ export class TypedTexts {
   /** Later lines may depend on one that has failed or was stopped, so they stay in the history only. */
   #dropLines(answer: Exchange | null): void {
     const skipped = this.waitingLines
-    this.#queue = this.#queue.filter(({ piece }) => piece !== END)
+    this.#queue = []
     if (skipped.length === 0) return this.show(answer)
     const shown = answer ?? { line: skipped[0]!, output: null, problem: null }
     this.show({ ...shown, note: describeSkipped(skipped.length), marking: undefined })

@@ -3,6 +3,7 @@ import { useRef } from 'react'
 import { t } from '../../../src/core/base/text/language.ts'
 import { useBeforeKeys, useInterrupt, useKeys } from '../../hooks/keys.tsx'
 import { type Navigation, useNavigation } from '../../hooks/navigation.ts'
+import type { Fill } from '../../hooks/prompt.ts'
 import { withShortToken } from '../../lines/lesson/cellOutput.ts'
 import { type Prompt, recentLines } from '../../lines/prompt.ts'
 import { insertAt } from '../../terminal/caret.ts'
@@ -18,8 +19,7 @@ export interface TypedLine {
   /** The completions that a second Tab lists on a screen of their own. */
   readonly crowded: readonly string[]
   readonly hasOpenList: boolean
-  /** Replaces the text. */
-  fill(text: string): void
+  readonly fill: Fill
   showList(isOpen: boolean): void
 }
 
@@ -82,7 +82,7 @@ function searchHistory(
       says={t('Type to search the lines that you have entered.')}
       items={lines.map((line) => withShortToken(line).replaceAll('\n', '↵'))}
       query={prompt.text}
-      choose={(index) => fill(lines[index]!)}
+      choose={(index) => fill(lines[index]!, 'recalled')}
     />,
   )
 }

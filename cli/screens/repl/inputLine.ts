@@ -2,7 +2,6 @@
 import { use, useMemo, useState } from 'react'
 import { t } from '../../../src/core/base/text/language.ts'
 import type { Line } from '../../../src/core/base/views/view.ts'
-import { withExplicitReply } from '../../../src/core/scenario/awaitable.ts'
 import { listNextLines } from '../../../src/core/scenario/prompt/offers.ts'
 import { completeLine } from '../../../src/lessons/run/completion.ts'
 import { hintHeight } from '../../components/PromptBar.tsx'
@@ -41,10 +40,7 @@ export function useInputLine(host: InputHost, width: number): InputLine {
     /^\s*load\s+\S*$/.test(head) ? host.listStoredRuns() : []
   const complete = (head: string): readonly string[] =>
     lab?.complete(head) ?? [
-      ...new Set([
-        ...completeLine(session, head, [...host.listNames(), 'settings'], host.variables),
-        ...storedRuns(head),
-      ]),
+      ...new Set([...completeLine(session, head, host.listNames(), host.variables), ...storedRuns(head)]),
     ]
   const [prompt, fill] = usePrompt({
     isActive: host.isActive,
@@ -111,10 +107,7 @@ function useSubmit(host: InputHost, width: number): (lines: readonly string[]) =
   const { back } = useNavigation()
   const editProtocol = useEditProtocol(notify)
   return (typed) => {
-    const lines =
-      lab === null
-        ? typed.map((one) => withExplicitReply(withoutHelpSyntax(one, session), session.run))
-        : typed
+    const lines = lab === null ? typed.map((one) => withoutHelpSyntax(one, session)) : typed
     const [line = ''] = lines
     if (/^(?:exit|quit)(?:\(\))?$/.test(line)) return back()
     if (line === 'history') notify(t('To search your earlier lines, press Ctrl-R.'))

@@ -14,6 +14,7 @@ const EDITING_KEYS = [
   { action: 'eraseWord', keys: ['ctrl-w', 'alt-backspace'], says: 'Erase the previous word' },
   { action: 'eraseToStart', keys: ['ctrl-u'], says: 'Erase to the start' },
   { action: 'eraseToEnd', keys: ['ctrl-k'], says: 'Erase to the end' },
+  { action: 'restore', keys: ['ctrl-y'], says: 'Insert what was erased' },
 ] as const satisfies readonly Binding[]
 
 export type EditingAction = (typeof EDITING_KEYS)[number]['action']
@@ -34,7 +35,7 @@ export const INPUT_KEYS = {
     { action: 'pageDown', keys: ['pgdn'] },
   ],
   prompt: [
-    { action: 'submit', keys: ['enter'], label: 'run the line' },
+    { action: 'submit', keys: ['enter'], aliases: ['shift-enter'], label: 'run the line' },
     {
       action: 'complete',
       keys: ['tab'],
@@ -51,6 +52,7 @@ export const INPUT_KEYS = {
     { action: 'pageUp', keys: ['pgup'], label: 'scroll' },
     { action: 'pageDown', keys: ['pgdn'] },
     ...EDITING_KEYS,
+    { action: 'undo', keys: ['ctrl-_'], aliases: ['ctrl-/'], says: 'Undo the last edit' },
   ],
   repl: [
     {

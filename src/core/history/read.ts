@@ -44,13 +44,14 @@ export function historyOfClients(
   const completed = new Map(
     names.map((name) => [name, clients[name]!.filter((o) => o.outcome === 'ok' || o.outcome === 'fail')]),
   )
-  const invoked = names.flatMap((client) =>
-    clients[client]!.map((operation) => {
-      const own = completed.get(client)!.filter((o) => o.n < operation.n).length
+  const invoked = names.flatMap((client) => {
+    let own = 0
+    return clients[client]!.map((operation) => {
+      while ((completed.get(client)![own]?.n ?? Infinity) < operation.n) own++
       const before = names.map((name) => (name === client ? own : (operation.after[name] ?? 0)))
       return { operation, before, total: before.reduce((a, b) => a + b, 0) }
-    }),
-  )
+    })
+  })
   invoked.sort((a, b) => a.total - b.total)
 
   // Before each invocation, place all responses that preceded it and have not been placed yet.

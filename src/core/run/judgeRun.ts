@@ -3,6 +3,7 @@
 import { apply, begin } from '../world/apply.ts'
 import type { Choice } from '../world/choice.ts'
 import type { StepRecord } from '../world/draft.ts'
+import { hasFaultyLink } from '../world/faults/links.ts'
 import type { Model } from '../world/model.ts'
 import type { AnyProperty } from '../world/property.ts'
 import type { World } from '../world/world.ts'
@@ -141,5 +142,5 @@ export function skipsOverdueEvent(model: Model, state: World, timeUs: number): b
 }
 
 export function needsRepair(state: World): boolean {
-  return state.cut.length > 0 || Object.values(state.nodes).some((slot) => !slot.up || slot.paused)
+  return hasFaultyLink(state) || Object.values(state.nodes).some((slot) => !slot.up || slot.paused)
 }

@@ -5,6 +5,7 @@ import type { Model } from '../world/model.ts'
 import type { Run } from './session.ts'
 
 const LOOKAHEAD_STEPS = 100
+const MAX_EARLIER_STEPS = 1000
 const REPLY = 'reply='
 
 /** Returns the words for which `run until` stops at this step, such as `decide` or `reply=write_ok`. */
@@ -21,13 +22,31 @@ export function awaitableTypes({ model, worlds, moments }: Run): string[] {
     ahead.push(next.moment)
     next = applyNextDue(model, next.world, Infinity)
   }
-  return [...ahead, ...moments].flatMap((step) => awaitedAt(model, step))
+  return [...ahead, ...moments.slice(-MAX_EARLIER_STEPS)].flatMap((step) => awaitedAt(model, step))
 }
 
-/** Adds `reply=` where a person who types `run until TYPE` can only mean a reply. In a script, it means an output. */
-export function withExplicitReply(line: string, run: Run | null): string {
-  return line.replace(/(?<=^run\s+until\s+)\S+/, (type) => {
-    const known = run === null ? [] : awaitableTypes(run)
-    return known.includes(REPLY + type) && !known.includes(type) ? REPLY + type : type
-  })
+/** Adds `reply=` if only a reply, and no output, is known to have the type. */
+export function findAwaited(run: Run, type: string): string {
+  const known = type.startsWith(REPLY) ? [] : awaitableTypes(run)
+  return known.includes(REPLY + type) && !known.includes(type) ? REPLY + type : type
+}
+
+/** How far `step until` looks for its message. */
+const MAX_STEPS_UNTIL = 500
+
+/** Returns the number of steps after which a message of the type has just been sent, or null if none is coming. */
+export function countStepsUntil(run: Run, type: string): number | null {
+  return countSteps(run, ({ sent, outputs }) =>
+    [...sent, ...outputs].some(({ body }) => body.type.toLowerCase() === type.toLowerCase()),
+  )
+}
+
+/** Counts the coming steps up to the first that passes the test, or returns null if none does soon. */
+export function countSteps({ model, worlds }: Run, isAwaited: (step: StepRecord) => boolean): number | null {
+  let next = applyNextDue(model, worlds.at(-1)!)
+  for (let steps = 1; next !== null && steps <= MAX_STEPS_UNTIL; steps++) {
+    if (isAwaited(next.moment)) return steps
+    next = applyNextDue(model, next.world)
+  }
+  return null
 }

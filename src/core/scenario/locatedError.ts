@@ -1,29 +1,16 @@
 /** Converts the errors that a command throws into errors that point to the offending word in the line. */
 
 import { ValueProblem } from '../base/canonical.ts'
-import { ownValue } from '../base/ownValue.ts'
 import { sentence } from '../base/text/localizableText.ts'
 import { lookalikeIn, lookalikeRemedy, lookalikeSentence, lookalikeText } from '../base/text/lookalike.ts'
 import { UnknownName } from '../base/unknownName.ts'
+import { HistoryProblem } from '../history/history.ts'
 import { ProtocolMistake } from '../world/protocolMistake.ts'
 import { ProblemInProtocol, ScenarioProblem, type Word } from './problem.ts'
 import { nearest, normalizeQuotes } from './words.ts'
 
-/** Maps words that users often mistake for commands to the commands that they probably meant. */
-const COMMAND_SUGGESTIONS: { readonly [word: string]: string } = {
-  undo: 'back',
-  wait: 'run',
-  send: 'request',
-  lose: 'drop',
-  copy: 'dup',
-  kill: 'crash',
-  cut: 'partition',
-  timeline: 'show timeline',
-  state: 'show state',
-  status: 'show cluster',
-  wire: 'show network',
-  disk: 'show disk',
-}
+/** Thrown for a line whose first word means nothing here. */
+export class UnknownLine extends ScenarioProblem {}
 
 export function unknownCommand({ text, column }: Word, names: readonly string[]): ScenarioProblem {
   if (text === 'servers')
@@ -31,12 +18,8 @@ export function unknownCommand({ text, column }: Word, names: readonly string[])
       column,
       'real servers start only in "splitbrain repl", or on the first line of a lab cell or a file for "splitbrain run"',
     )
-  const near = ownValue(COMMAND_SUGGESTIONS, text) ?? nearest(text, names)
-  return new ScenarioProblem(
-    column,
-    sentence`no command is called "${text}"; type help for all of them`,
-    near,
-  )
+  const message = sentence`no command is called "${text}"; type help for all of them`
+  return new UnknownLine(column, message, nearest(text, names))
 }
 
 /**
@@ -47,7 +30,7 @@ export function locatedError(error: unknown, line: string, command: Word, words:
   if (error instanceof ProtocolMistake) return new ProblemInProtocol(command.column, error.message)
   if (error instanceof UnknownName)
     return new ScenarioProblem(columnOf(error.word, words), error.message, nearest(error.word, error.known))
-  if (error instanceof RangeError || ValueProblem.is(error))
+  if (error instanceof RangeError || error instanceof HistoryProblem || ValueProblem.is(error))
     return new ScenarioProblem((words[0] ?? command).column, error.message)
   return error
 }

@@ -1,6 +1,7 @@
 /** Finds the stretches of a run in which a condition on the nodes' states held. */
 import { leadersOf } from '../draw/clusterView.ts'
-import { linkText, type World } from '../world/world.ts'
+import { isCut, isPartitioned } from '../world/faults/links.ts'
+import type { World } from '../world/world.ts'
 import type { Run } from './session.ts'
 import { statesOf, type Trial } from './trial.ts'
 
@@ -50,10 +51,9 @@ export function changesOf({ model, worlds }: Run): Changes {
   return { changes, hasCutOffLeader }
 }
 
-function cutOffIn(names: readonly string[], { cut }: World): string[] {
-  const reaches = (a: string, b: string): boolean =>
-    !cut.includes(linkText(a, b)) && !cut.includes(linkText(b, a))
-  return cut.length === 0
+function cutOffIn(names: readonly string[], state: World): string[] {
+  const reaches = (a: string, b: string): boolean => !isCut(state, a, b) && !isCut(state, b, a)
+  return !isPartitioned(state)
     ? []
     : names.filter((name) => names.filter((other) => reaches(name, other)).length <= names.length / 2)
 }

@@ -1,17 +1,13 @@
 /** Parses and runs scenarios and collects their output. */
 
 import type { AppResult } from '../base/app/appResult.ts'
-import { attempt } from '../base/errors.ts'
 import { inEnglish } from '../base/text/language.ts'
-import { joined, sentence } from '../base/text/localizableText.ts'
 import type { View } from '../base/views/view.ts'
 import { viewText } from '../draw/text.ts'
-import { ProblemInProtocol, ScenarioProblem } from './problem.ts'
-import { translateLine } from './prompt/translateLine.ts'
+import { ScenarioProblem } from './problem.ts'
 import { releaseOf, SEPARATOR, separatorLine } from './recording/separator.ts'
-import { effectOf, type Result, type Session } from './session.ts'
+import type { Result, Session } from './session.ts'
 import type { Warning } from './warnings.ts'
-import { splitWords, textsOf } from './words.ts'
 
 /** Thrown for an invalid scenario line. Includes the line number. */
 export class LineProblem extends Error {
@@ -50,14 +46,15 @@ export interface AbsentEvents {
 }
 
 /**
- * Executes lines in order, calling `onLine` before each and `onWarning` for each warning. Throws `LineProblem`
- * at the first invalid line.
+ * Executes lines in order, calling `onLine` before each, `onWarning` for each warning, and `onLasting` with the lasting
+ * form of a line that has a number from a menu. Throws `LineProblem` at the first invalid line.
  */
 export function play(
   session: Session,
   lines: readonly { readonly text: string; readonly line: number }[],
   onLine: (line: number) => void = () => {},
   onWarning: (line: number, warning: Warning) => void = () => {},
+  onLasting: (line: number, lasting: string) => void = () => {},
 ): Played {
   const views: View[] = []
   const verdicts: Result['verdicts'][number][] = []
@@ -69,14 +66,15 @@ export function play(
         const result = session.execute(text)
         if (result.view !== null) views.push(result.view)
         verdicts.push(...result.verdicts)
+        const lasting = findLastingForm(text, result)
+        if (lasting !== null) onLasting(line, lasting)
         for (const warning of result.warnings ?? []) onWarning(line, warning)
         // Scenario output omits the notes that report handler exceptions, so report the exception as a
         // warning.
         const threw = session.run?.moments.slice(stepsBefore).find((step) => step.threw !== null)?.threw
         if (threw) onWarning(line, { column: 0, message: threw.message })
       } catch (error) {
-        if (error instanceof ScenarioProblem)
-          throw new LineProblem(line, text, explainInFile(session, text, error))
+        if (error instanceof ScenarioProblem) throw new LineProblem(line, text, error)
         throw error
       }
     }
@@ -84,29 +82,12 @@ export function play(
   return { views, verdicts }
 }
 
-/** A file has only the scenario language, so a line that a prompt would accept gets its translation. */
-function explainInFile(session: Session, line: string, problem: ScenarioProblem): ScenarioProblem {
-  // A prompt gives an endless `deliver all` another meaning, but the line itself is valid in a file.
-  const mayBeShort = !(problem instanceof ProblemInProtocol) && !/^\s*(undo\b|deliver\s+all\s*$)/.test(line)
-  const commands = mayBeShort ? attempt(() => translateLine(session, line)?.commands, undefined) : undefined
-  const isSame = commands?.join('\n') === textsOf(splitWords(line)).join(' ')
-  if (!commands?.length || isSame || !attempt(() => tryCommands(session, commands), false)) return problem
-  const column = line.length - line.trimStart().length
-  return new ScenarioProblem(
-    column,
-    sentence`this line works only at a prompt; in a file, write ${joined(
-      commands.map((command) => `"${command}"`),
-      ', ',
-    )}`,
-  )
-}
-
-/** A search may take long, so it is trusted. */
-function tryCommands(session: Session, commands: readonly string[]): true {
-  const copy = session.copy()
-  for (const command of commands)
-    if (effectOf(command, session.commands) !== 'searches') copy.execute(command)
-  return true
+/** Returns the line with a name in place of its number from a menu, or null if it has no such number. */
+export function findLastingForm(line: string, { command, commands = [] }: Result): string | null {
+  const [lasting = null] = commands
+  return command?.name !== 'undo' && commands.length === 1 && /^\s*\w+\s+\d+(?:\s|$)/.test(line)
+    ? lasting
+    : null
 }
 
 /** Renders views for a golden file: 80 columns, no color, and a blank line between views. */

@@ -159,7 +159,7 @@ export class RequiredEvents {
   play(session: Session, line: Lines[number]): Played {
     if (this.missing.length === 0) return play(session, [line])
     // Other commands also call handlers, but only to list the steps that could be taken.
-    const isSearch = effectOf(line.text, session.commands) === 'searches' && session.run !== null
+    const isSearch = effectOf(line.text, session) === 'searches' && session.run !== null
     const search = isSearch ? new EventWatch(this.missing, session.current.model) : null
     const played =
       search === null ? play(session, [line]) : observeHandlers(search, () => play(session, [line]))

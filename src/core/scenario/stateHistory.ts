@@ -13,8 +13,14 @@ import { ScenarioProblem } from './problem.ts'
  */
 export interface StateHistory {
   readonly model: Model
-  readonly worlds: World[]
+  worlds: World[]
   readonly moments: StepRecord[]
+}
+
+interface ReadonlyHistory {
+  readonly model: Model
+  readonly worlds: readonly World[]
+  readonly moments: readonly StepRecord[]
 }
 
 /**
@@ -24,11 +30,13 @@ export interface StateHistory {
 const ALWAYS_STORED = 1024
 /** The number of steps between checkpoints, once a run is longer than `ALWAYS_STORED`. */
 const CHECKPOINT_EVERY = 512
-/**
- * The number of most recent states that are stored. It is small so that the garbage collector can free
- * discarded states while they are still in the young generation.
- */
-const RECENT = 8
+/** The number of most recent states that are stored, so that most lines and checks read their own steps without a replay. */
+const RECENT = 96
+
+type StoredStates = (World | undefined)[]
+
+/** The array behind the `worlds` of each history that has discarded states. */
+const stored = new WeakMap<readonly World[], StoredStates>()
 
 /**
  * Caches the last range of states that was recomputed for each history. `from` is the step at which the range
@@ -38,23 +46,48 @@ const recomputed = new WeakMap<World[], { readonly from: number; readonly worlds
 
 /**
  * Appends a step and its resulting state. Nodes and clients accumulate data, so storing every state would
- * take quadratic memory. Instead, older states are replaced with getters that recompute them, so callers
+ * take quadratic memory. Instead, older states are discarded and recomputed when they are read, so callers
  * still see an ordinary array.
  */
 export function extend(history: StateHistory, state: World, record: StepRecord): void {
-  followStep(history.model, history.worlds.at(-1)!, record, state)
-  history.worlds.push(state)
+  const states = statesOf(history)
+  followStep(history.model, history.worlds[states.length - 1]!, record, state)
+  states.push(state)
   const step = history.moments.push(record) - RECENT
   if (isCheckpoint(history, step)) return
-  const get = () => recompute(history, step)
-  Object.defineProperty(history.worlds, step, { get, enumerable: true, configurable: true })
+  if (states === history.worlds) history.worlds = recomputing(history, states.slice())
+  statesOf(history)[step] = undefined
+}
+
+/** Copies the first `steps` steps of a run, without recomputing the states that it has discarded. */
+export function copyHistory<T extends ReadonlyHistory>(run: T, steps = run.moments.length): T & StateHistory {
+  const states = statesOf(run).slice(0, steps + 1)
+  states[steps] = run.worlds[steps]
+  const copy = { ...run, worlds: states as World[], moments: run.moments.slice(0, steps) }
+  if (stored.has(run.worlds)) copy.worlds = recomputing(copy, states)
+  return copy
 }
 
 /** Removes everything after `step`. */
-export function truncate({ worlds, moments }: StateHistory, step: number): void {
-  worlds.length = step + 1
-  moments.length = step
-  recomputed.delete(worlds)
+export function truncate(history: StateHistory, step: number): void {
+  const states = statesOf(history)
+  states[step] = history.worlds[step]
+  states.length = step + 1
+  history.moments.length = step
+  recomputed.delete(history.worlds)
+}
+
+function statesOf({ worlds }: ReadonlyHistory): StoredStates {
+  return stored.get(worlds) ?? (worlds as StoredStates)
+}
+
+function recomputing(history: StateHistory, states: StoredStates): World[] {
+  const isStep = (key: string | symbol): boolean => typeof key === 'string' && Object.hasOwn(states, key)
+  const worlds = new Proxy(states, {
+    get: (_, key) => Reflect.get(states, key) ?? (isStep(key) ? recompute(history, Number(key)) : undefined),
+  }) as World[]
+  stored.set(worlds, states)
+  return worlds
 }
 
 /**
@@ -77,14 +110,19 @@ function recompute(history: StateHistory, step: number): World {
   let [from, to] = [step, step]
   while (!isCheckpoint(history, from)) from--
   while (to < history.moments.length && !isCheckpoint(history, to + 1)) to++
-  const choices = history.moments.slice(from, to).map(({ choice }) => choice)
-  const { worlds, stopped } = replay(history.model, history.worlds[from]!, choices)
+  // A run that has grown since the last call continues from the cached states, and not from the checkpoint.
+  const earlier = cached?.from === from ? cached.worlds : [history.worlds[from]!]
+  const start = from + earlier.length - 1
+  const moments = history.moments.slice(start, to)
+  const choices = moments.map(({ choice }) => choice)
+  const { worlds: later, stopped } = replay(history.model, earlier.at(-1)!, choices)
   if (stopped !== null)
     throw new ScenarioProblem(
       0,
-      sentence`step ${from + stopped.step} can't be replayed because a handler is not deterministic: ${prose(stopped.why)}`,
+      sentence`step ${start + stopped.step} can't be replayed because a handler is not deterministic: ${prose(stopped.why)}`,
     )
-  followRun(history.model, { worlds, moments: history.moments.slice(from, to) })
+  followRun(history.model, { worlds: later, moments })
+  const worlds = [...earlier, ...later.slice(1)]
   recomputed.set(history.worlds, { from, worlds })
   return worlds[step - from]!
 }

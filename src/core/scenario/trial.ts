@@ -135,7 +135,7 @@ export function playTrial(
 }
 
 function execute(session: Session, line: string): Result {
-  if (effectOf(line, session.commands) === 'observes' || /^(?:watch|edit)\b/.test(line))
+  if (effectOf(line, session) === 'observes' || /^(?:watch|edit)\b/.test(line))
     throw new RangeError(`a trial only computes, so leave out "${line}"`)
   const result = catchError(ScenarioProblem, () => session.execute(line))
   if (!(result instanceof ScenarioProblem)) return result
@@ -145,10 +145,10 @@ function execute(session: Session, line: string): Result {
 
 /** A violation is a result that a sweep may count, but these outcomes would pass for its absence. */
 function describeVerdicts(session: Session, line: string, { verdicts }: Result): string[] {
-  return verdicts.flatMap(({ property, kind }) => {
+  return verdicts.flatMap(({ property, kind, isExpected }) => {
     if (kind === 'gaveUp')
       return `${property} was not decided, so its verdict is gaveUp rather than held or broken`
-    return kind === 'broken' && effectOf(line, session.commands) === 'asserts'
+    return isExpected === false || (kind === 'broken' && effectOf(line, session) === 'asserts')
       ? `the assertion "${line}" failed`
       : []
   })

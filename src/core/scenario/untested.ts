@@ -9,8 +9,10 @@ import { type Route, routeOf, unhandledRoutes } from '../run/unhandledMessages.t
 import type { Picked } from '../world/allOutcomes.ts'
 import { type Budgets, budgetsOf } from '../world/budgets.ts'
 import type { StepRecord } from '../world/draft.ts'
+import { describeArmed } from '../world/faults/describeArmed.ts'
 import type { Model } from '../world/model.ts'
 import type { World } from '../world/world.ts'
+import { ScenarioProblem } from './problem.ts'
 import { nearest } from './words.ts'
 
 interface Steps {
@@ -76,4 +78,16 @@ function dependsOnTime(overTime: readonly (readonly Picked[])[]): boolean {
   const texts = new Set(overTime.map((all) => canonicalText(all)))
   const outlines = new Set([...texts].map((text) => text.replace(/-?[\d.]+/g, '0')))
   return outlines.size > 1 || (texts.size > 1 && texts.size < overTime.length)
+}
+
+/** A search can't wait for an armed fault's moment, so it is refused. A check gets a warning, since the fault is yet to come. */
+export function checkArmedFaults({ armed = [] }: World, effect: string): Note[] {
+  if (armed.length === 0 || effect === 'changes' || effect === 'observes') return []
+  const plans = joined(armed.map(describeArmed), '; ')
+  if (effect === 'searches' || effect === 'simulates')
+    throw new ScenarioProblem(
+      0,
+      sentence`this would leave out an armed fault: ${plans}. First run into it, or undo it`,
+    )
+  return markDoubts('idle-option', sentence`an armed fault hasn't happened yet: ${plans}`)
 }

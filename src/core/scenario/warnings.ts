@@ -1,14 +1,11 @@
-/**
- * Warns about arguments that a command accepts but doesn't use. Rejecting them would break existing
- * scenarios.
- */
+/** Rejects the words that a command doesn't use, and warns about those that it may have misread. */
 
-import { joined, type Marking, prose } from '../base/text/localizableText.ts'
+import { joined, type Marking, prose, sentence } from '../base/text/localizableText.ts'
 import type { Verdict } from '../base/verdict.ts'
 import { neverAtRestNotes } from '../run/neverAtRest.ts'
 import { markDoubts, type Note } from '../run/passNotes.ts'
 import { untriedIn, untriedNotes } from '../run/untriedFaults.ts'
-import type { Word } from './problem.ts'
+import { ScenarioProblem, type Word } from './problem.ts'
 import { setting } from './words.ts'
 
 export interface Warning {
@@ -22,7 +19,7 @@ export interface Warning {
 export interface Grammar {
   /** A one-line syntax summary, such as `crash NODE [process]`. */
   readonly usage: string
-  /** Returns how many leading arguments the command uses. Any remaining arguments cause a warning. */
+  /** Returns how many leading arguments the command uses. A further one is an error. */
   reads?(words: readonly Word[]): number
   /**
    * Returns the arguments that the command doesn't use. Define this instead of `reads` if unused arguments
@@ -31,6 +28,8 @@ export interface Grammar {
   ignores?(words: readonly Word[]): readonly Word[]
   /** Whether the same setting may appear several times, with every occurrence taking effect. */
   readonly repeatsSettings?: true
+  /** Whether it gives verdicts, and so accepts `expect=violated`. */
+  readonly takesExpectation?: true
 }
 
 interface Noted {
@@ -47,7 +46,6 @@ interface Noted {
  */
 export function withWarnings<T extends Noted>(result: T, grammar: Grammar, words: readonly Word[]): T {
   const warnings = [
-    ...unusedWords(grammar, words),
     ...(grammar.repeatsSettings ? [] : repeatedSettings(words)),
     ...roundedNumbers(words),
     ...(result.warnings ?? []),
@@ -87,11 +85,14 @@ export function positional(words: readonly Word[]): readonly Word[] {
   return words.filter((word) => setting(word) === null)
 }
 
-function unusedWords({ reads, ignores, usage }: Grammar, words: readonly Word[]): readonly Warning[] {
-  const unused = ignores?.(words) ?? words.slice(reads?.(words) ?? words.length)
-  if (unused[0] === undefined) return []
-  const quoted = unused.map(({ text }) => `"${text}"`).join(' ')
-  return [{ column: unused[0].column, message: `${quoted} made no difference; usage: ${usage}` }]
+/** Throws `ScenarioProblem` at the first word that the command wouldn't use. */
+export function requireAllWords({ reads, ignores, usage }: Grammar, words: readonly Word[]): void {
+  const [unused] = ignores?.(words) ?? words.slice(reads?.(words) ?? words.length)
+  if (unused !== undefined) throw surplusProblem(unused, usage)
+}
+
+export function surplusProblem({ text, column }: Word, usage: string): ScenarioProblem {
+  return new ScenarioProblem(column, sentence`"${text}" is one word too many; the form is ${usage}`)
 }
 
 function repeatedSettings(words: readonly Word[]): readonly Warning[] {

@@ -1,6 +1,6 @@
 /** Tokenizes scenario lines and parses the argument types that commands share. */
 
-import type { Json } from '../base/canonical.ts'
+import { canonicalText, type Json } from '../base/canonical.ts'
 import { attempt } from '../base/errors.ts'
 import { joined, label, listed, type Part, prose, sentence } from '../base/text/localizableText.ts'
 import { nearest } from '../base/text/text.ts'
@@ -75,16 +75,49 @@ export function countOf(word: Word, allowAny = false): number {
   )
 }
 
-/** Parses a duration such as `500ms`, `2s` or `500` into milliseconds. */
+const UNITS: readonly (readonly [pattern: RegExp, ms: number])[] = [
+  [/^(?:|ms|msecs?|millis?|milliseconds?)$/i, 1],
+  [/^(?:s|secs?|seconds?)$/i, 1000],
+  [/^(?:m|mins?|minutes?)$/i, 60_000],
+]
+
+/** Parses a duration such as `500ms`, `2s`, `2 seconds` or `500` into milliseconds. */
 export function millisOf(word: Word): number {
-  const match = /^(\d+(?:\.\d+)?)(ms|s)?$/.exec(word.text)
-  if (match === null)
+  const [, number, unit = ''] = /^(\d+(?:\.\d+)?) ?(\p{L}*)$/u.exec(word.text) ?? []
+  if (number === undefined)
     throw new ScenarioProblem(
       word.column,
       sentence`expected a time such as 500ms or 2s, found "${word.text}"`,
       '500ms',
     )
-  return Number(match[1]) * (match[2] === 's' ? 1000 : 1)
+  const ms = UNITS.find(([pattern]) => pattern.test(unit))?.[1]
+  if (ms !== undefined) return Number(number) * ms
+  throw new ScenarioProblem(word.column, sentence`"${unit}" is no unit of time; write ms, s or min`)
+}
+
+export function microsOf(word: Word): number {
+  return Math.round(millisOf(word) * 1000)
+}
+
+/** Makes one word of each number and the unit that follows it, as in `2 seconds`. */
+export function joinUnits(words: readonly Word[]): Word[] {
+  const isUnitAt = (i: number): boolean =>
+    /^[+-]?[\d.]+$/.test(words[i - 1]?.text ?? '') && UNITS.some(([unit]) => unit.test(words[i]?.text ?? '-'))
+  return words.flatMap((word, i) => {
+    if (isUnitAt(i)) return []
+    return isUnitAt(i + 1) ? { ...word, text: `${word.text} ${words[i + 1]!.text}` } : word
+  })
+}
+
+/** Returns whether a word is a number with a unit, which may be unknown. */
+export function isTime({ text }: Word): boolean {
+  return /^[\d.]+ ?\p{L}+$/u.test(text)
+}
+
+/** Writes a value as the language reads it. */
+export function writeValue(value: Json): string {
+  if (typeof value !== 'string') return canonicalText(value)
+  return /^[^\s"#]+$/.test(value) ? value : `"${value}"`
 }
 
 /** Parses a probability such as `0.1` or `10%`. */

@@ -3,6 +3,7 @@ import { sentence } from '../base/text/localizableText.ts'
 import type { Choice, PicksByNode } from './choice.ts'
 import { EMPTY_DISK } from './disk.ts'
 import { Draft, type StepRecord } from './draft.ts'
+import { advanceArmed } from './faults/armedFaults.ts'
 import type { Model } from './model.ts'
 import { take } from './take.ts'
 import { downNode, NOTHING_SPENT, type World } from './world.ts'
@@ -48,7 +49,10 @@ export function apply(model: Model, state: World, choice: Choice): Applied {
   if (typeof result === 'string') return { kind: 'refused', why: result }
   const moment = draft.moment(choice, result.envelope)
   const why = describeInvalidPick(choice, moment)
-  return why === null ? { kind: 'applied', moment, world: draft.finish() } : { kind: 'refused', why }
+  if (why !== null) return { kind: 'refused', why }
+  const world = draft.finish()
+  if (world.armed === undefined) return { kind: 'applied', moment, world }
+  return { kind: 'applied', moment, world: { ...world, armed: advanceArmed(world, moment) } }
 }
 
 /** A pick can be out of range if it was typed, or if it was recorded in another state or under another rule. */

@@ -5,7 +5,9 @@ import { data, joined, type LocalizableText, sentence } from '../base/text/local
 import type { ChoiceVerb } from '../base/views/figure.ts'
 import type { Body } from '../node/node.ts'
 import { bodyText, type Choice, type Parcel } from './choice.ts'
-import { oneWayOf } from './oneWay.ts'
+import { describeArmed } from './faults/describeArmed.ts'
+import { nameLinks } from './faults/links.ts'
+import { oneWayOf } from './faults/oneWay.ts'
 
 export interface ChoiceFact {
   readonly verb: ChoiceVerb
@@ -24,6 +26,10 @@ export interface FactValues {
   readonly timer: string
   readonly ms: number
   readonly links: readonly string[]
+  /** The links, named briefly. */
+  readonly route: string
+  /** What an armed fault will do, and when. */
+  readonly plan: LocalizableText
   /** What only the fullest description mentions: a timer's argument, a disk image, or the rates of clocks. */
   readonly detail: LocalizableText
 }
@@ -55,6 +61,7 @@ export function choiceFact(choice: Choice, name: (body: Body) => LocalizableText
       return fact(choice.node, 'fires', { timer: choice.timer, detail })
     }
     case 'crash':
+      if (choice.disk === 'lost') return fact(choice.node, 'losesDisk')
       return choice.disk === 'cache'
         ? fact(choice.node, 'processCrashes')
         : fact(choice.node, 'crashes', { detail: diskImage(choice.disk) })
@@ -84,8 +91,12 @@ export function choiceFact(choice: Choice, name: (body: Body) => LocalizableText
       if (oneWay === null) return fact('', 'partitions', { links })
       return fact('', 'partitionsOneWay', { links, from: oneWay.from.join(' '), to: oneWay.to.join(' ') })
     }
+    case 'slow':
+      return fact('', 'slows', { route: nameLinks(choice.links), ms: choice.byUs / 1000 })
     case 'heal':
-      return fact('', 'heals')
+      return choice.links ? fact('', 'healsLinks', { route: nameLinks(choice.links) }) : fact('', 'heals')
+    case 'arm':
+      return fact('', 'arms', { plan: describeArmed(choice) })
     case 'repair':
       return fact('', 'repairs')
     case 'wait': {

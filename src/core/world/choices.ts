@@ -7,13 +7,14 @@ import { type Budgets, clockStepsUs, corruptionsOf, tickRates } from './budgets.
 import { type Choice, type HandlerPath, linksBetween, parcelOf } from './choice.ts'
 import type { FaultBudget } from './choiceKinds.ts'
 import { isAwaited } from './clients.ts'
+import { isCut, isPartitioned } from './faults/links.ts'
+import { oneWayLinks } from './faults/oneWay.ts'
 import { replacementLies, unsolicitedLies } from './lies.ts'
 import type { Model } from './model.ts'
-import { oneWayLinks } from './oneWay.ts'
 import { roundsIn, turnOf } from './rounds.ts'
 import { sameTimer } from './timers.ts'
 import { isSynchronous } from './timing.ts'
-import { type Envelope, envelopeText, linkText, localUs, placesOf, type World } from './world.ts'
+import { type Envelope, envelopeText, localUs, placesOf, type World } from './world.ts'
 
 /**
  * Returns every choice that is enabled within the budgets. The order is: deliveries (sorted by message text),
@@ -37,7 +38,7 @@ export function choices(model: Model, state: World, budgets: Budgets): Choice[] 
     processCrashes: () => crashable.map((node) => ({ kind: 'crash', node, disk: 'cache' })),
     pauses: () =>
       running.filter((node) => !state.nodes[node]!.paused).map((node) => ({ kind: 'pause', node })),
-    partitions: () => (state.cut.length > 0 ? [] : splitsOf(names).map((links) => ({ kind: 'cut', links }))),
+    partitions: () => (isPartitioned(state) ? [] : splitsOf(names).map((links) => ({ kind: 'cut', links }))),
     clockSteps: () =>
       (budgets.badClocks ?? names).flatMap((node) =>
         clockStepsUs(budgets).map((stepUs) => ({ kind: 'clock', node, stepUs, rate: null })),
@@ -53,7 +54,7 @@ export function choices(model: Model, state: World, budgets: Budgets): Choice[] 
     if (state.spent[budget] < budgets[budget]) found.push(faults[budget]())
     // A repair follows the faults of its kind, and costs nothing.
     if (budget === 'crashes') found.push(restarts(model, state, budgets))
-    if (budget === 'partitions' && budgets.partitions > 0 && state.cut.length > 0)
+    if (budget === 'partitions' && budgets.partitions > 0 && isPartitioned(state))
       found.push([{ kind: 'heal' }])
   }
   return found.flat()
@@ -74,7 +75,7 @@ function events(model: Model, state: World, budgets: Budgets): Choice[] {
     if (
       state.nodes[message.to]?.up === false ||
       state.nodes[message.to]?.paused ||
-      state.cut.includes(linkText(message.from, message.to))
+      isCut(state, message.from, message.to)
     )
       continue
     if (state.nodes[message.to] === undefined) {

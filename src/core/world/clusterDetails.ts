@@ -3,17 +3,16 @@ import type { Json } from '../base/canonical.ts'
 import type { LiveMessage } from '../base/views/liveView.ts'
 import type { Parcel } from './choice.ts'
 import type { StepRecord } from './draft.ts'
+import { isCut, type Links } from './faults/links.ts'
 import type { Model } from './model.ts'
-import { type Envelope, linkText, type NodeSlot, type World } from './world.ts'
+import type { Envelope, NodeSlot, World } from './world.ts'
 
 /** It holds no display text, is cheap to build, and can be sent to another process. */
-export interface ClusterDetails {
+export interface ClusterDetails extends Links {
   /** The nodes, in the order of the cluster. */
   readonly nodes: readonly NodeDetails[]
   /** The messages in flight, oldest first. */
   readonly wire: readonly MessageDetails[]
-  /** The links that a partition has cut, as `from>to` strings. */
-  readonly cut: readonly string[]
 }
 
 export const NODE_STATUSES = ['up', 'paused', 'down'] as const
@@ -56,6 +55,7 @@ export function clusterAt(run: States, at: number): ClusterDetails {
     nodes: run.model.cluster.names.map((name) => nodeDetails(state, name)),
     wire: state.wire.map((envelope) => messageDetails(run, at, envelope)),
     cut: state.cut,
+    ...(state.slow && { slow: state.slow }),
   }
 }
 
@@ -92,12 +92,9 @@ export function messageDetails({ worlds, moments }: States, at: number, envelope
 }
 
 /** Returns what becomes of a message unless something changes. */
-export function fateOf(
-  { nodes, cut }: World,
-  { from, to }: Pick<Envelope, 'from' | 'to'>,
-): LiveMessage['fate'] {
-  if (cut.includes(linkText(from, to))) return 'cut'
-  return nodes[to]?.up === false ? 'down' : 'arrives'
+export function fateOf(state: World, { from, to }: Pick<Envelope, 'from' | 'to'>): LiveMessage['fate'] {
+  if (isCut(state, from, to)) return 'cut'
+  return state.nodes[to]?.up === false ? 'down' : 'arrives'
 }
 
 function statusOf({ up, paused }: NodeSlot): NodeStatus {

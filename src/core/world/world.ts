@@ -2,7 +2,9 @@
 import { byText, canonicalText, type Json, type Value } from '../base/canonical.ts'
 import type { Operation } from '../base/operation.ts'
 import type { Body, OperationId } from '../node/node.ts'
+import type { ArmedFault } from './choice.ts'
 import type { Disk } from './disk.ts'
+import { linkText } from './faults/links.ts'
 
 /** A message in flight. Untimed searches ignore `id`, `sentUs` and `dueUs`. */
 export interface Envelope {
@@ -98,6 +100,13 @@ export interface World {
   readonly wire: readonly Envelope[]
   /** The links that a network partition has cut, as sorted `from>to` strings. */
   readonly cut: readonly string[]
+  /** The extra delay of each slow link, in microseconds. It is missing if no link is slow. */
+  readonly slow?: { readonly [link: string]: number } | undefined
+  /**
+   * The faults that wait for their moment. It is missing if there are none.
+   * @internal
+   */
+  readonly armed?: readonly ArmedFault[] | undefined
   /** The Byzantine nodes, sorted by name. They collude and can sign for each other. */
   readonly traitors: readonly string[]
   /** The distinct messages that Byzantine nodes have received and can replay, in canonical order. */
@@ -197,12 +206,8 @@ export function textBeforeFolds(
     ...nodes,
     canonicalText(state.clients),
     ...state.wire.map((envelope, i) => placedText(envelope, places[i] ?? 0)).sort(byText),
-    state.cut.join(),
+    state.cut.join() + (state.slow === undefined ? '' : canonicalText(state.slow)),
     state.traitors.join(),
     canonicalText(state.heard),
   ].join('\n')
-}
-
-export function linkText(from: string, to: string): string {
-  return `${from}>${to}`
 }

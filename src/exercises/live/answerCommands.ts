@@ -15,13 +15,14 @@ export const OWN_PREFIX = 'my-'
 export function answerCommands(faults: string, threw: (message: string) => void): readonly Command[] {
   return commands.map((command) => ({
     ...command,
-    run(session, words) {
+    run(session, words, keyword) {
       const before = session.run
       const known = before?.moments.length ?? 0
       const own = command.name === 'cluster' ? withOwnName(session, words) : words
       const result = command.run(
         session,
-        command.name === 'fuzz' && own.length > 0 ? [...splitWords(faults), ...own] : own,
+        command.name === 'fuzz' ? [...splitWords(faults), ...own] : own,
+        keyword,
       )
       const error = session.run && firstError(session.run, session.run.model === before?.model ? known : null)
       if (error !== null) threw(error)

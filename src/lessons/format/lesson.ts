@@ -1,6 +1,7 @@
 /** Defines a lesson as a sequence of prose and cells. */
 import type { Algorithm } from '../../core/base/views/algorithm.ts'
 import type { FigureRun } from '../../core/base/views/figure.ts'
+import { REPLACES_RUN } from '../../core/scenario/lines/script.ts'
 import type { Family, Generated } from './problem/family.ts'
 
 export interface Lesson {
@@ -383,7 +384,9 @@ function chainThrough(runs: readonly RunCell[], needed: readonly RunCell[]): rea
       else for (const word of words) named.add(word)
     }
     chain.unshift(cell)
-    isContinued = !startsCluster(cell) && !['replay', 'load'].includes(commands[0]?.[0] ?? '')
+    // `undo` may take back the line that has started a run.
+    const undoes = chain.some((one) => one.kind === 'scenario' && /^\s*undo\b/m.test(one.source))
+    isContinued = undoes || (!startsCluster(cell) && !REPLACES_RUN.test(commands[0]?.join(' ') ?? ''))
   }
   return chain
 }

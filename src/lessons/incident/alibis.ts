@@ -102,7 +102,7 @@ export function afterStep(suspect: Logger, slot: NodeSlot, step: NodeStep): Node
   const { event, choice } = step
   const disk = choice.kind === 'crash' ? choice.disk : 0
   const down =
-    slot.up && disk !== 'cache'
+    slot.up && typeof disk === 'number'
       ? downNode(survivor(slot.disk, disk), slot.clock)
       : downNode(slot.disk, slot.clock)
   if (event === null) return down

@@ -1,7 +1,7 @@
 /** Says what the text of a notebook's cell doesn't show: which run it continues, and why its switch is missing. */
 
 import { say, t } from '../../core/base/text/language.ts'
-import { STARTS_RUN } from '../../core/scenario/script.ts'
+import { STARTS_RUN } from '../../core/scenario/lines/script.ts'
 import { figureNumbers } from '../format/figure/figureNumbers.ts'
 import { figureSpecOf } from '../format/figure/figureSpec.ts'
 import { wordsOf } from '../format/figure/parseControls.ts'

@@ -1,5 +1,7 @@
 /** Finds the cells that determine the state in which a line, typed at some place of a page, would run. */
-import { type Command, findCommand } from '../../core/scenario/session.ts'
+
+import { findCommand } from '../../core/scenario/selectCommand.ts'
+import type { Command } from '../../core/scenario/session.ts'
 import { chainTo, isAppCell, type Lesson, type RunCell } from '../format/lesson.ts'
 
 /** Returns those of the cells `above` that belong to the current run or to a saved one, or may declare names, in order. */

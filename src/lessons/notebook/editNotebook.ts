@@ -5,6 +5,7 @@
 
 import { createHash } from 'node:crypto'
 import { t } from '../../core/base/text/language.ts'
+import { isReleasedCell, migrateLines } from '../../migrations/scenario/surplusWords.ts'
 import type { RunCell } from '../format/lesson.ts'
 import { LessonProblem } from '../format/parseLesson.ts'
 import { fenced, isClosed } from './fences.ts'
@@ -75,7 +76,7 @@ function applyTo(file: Version, edit: NotebookEdit): Spliced {
   const isUnchanged = block !== null && block.text === edit.block.text
   switch (edit.kind) {
     case 'extend':
-      if (isUnchanged) return replace(file, block, `${block.text}\n${edit.line}`)
+      if (isUnchanged && !isReleasedCell(block.id)) return replace(file, block, `${block.text}\n${edit.line}`)
       return insert(file, block, { kind: 'scenario', text: edit.line })
     case 'replace': {
       const { text, language: kind = languageOfBlock(edit.block) } = edit
@@ -124,11 +125,15 @@ function insert(file: Version, below: SourceBlock | null, added: NewBlock): Spli
   return { source, line: at + before.length - 1 }
 }
 
-function replace(file: Version, { kind, from, to, body }: SourceBlock, text: string): Spliced {
+function replace(file: Version, { kind, id, from, to, body }: SourceBlock, text: string): Spliced {
   const written = kind === 'title' ? [`# ${text.replace(/\s+/g, ' ')}`] : text.split('\n')
   const lines = bareLines(file.source)
   requireClosed(file, from, [...lines.slice(from, body.from), ...written, ...lines.slice(body.to, to)])
-  return { source: spliceLines(file.source, body, written), line: from }
+  const source = spliceLines(file.source, body, written)
+  if (kind !== 'scenario' || !isReleasedCell(id) || migrateLines(text) === text) return { source, line: from }
+  // Under its old id, the cell would ignore some of the words that have just been typed.
+  const fence = lines[from]!.replace('id=run-', 'id=cell-')
+  return { source: spliceLines(source, { from, to: from + 1 }, [fence]), line: from }
 }
 
 /** The cell keeps its id. A recorded output goes, because it belongs to the other language. */
@@ -204,7 +209,7 @@ function blockMarkdown({ kind, text, isApp }: NewBlock, id: string): string {
 
 /** A counter would give the same id to the cells that two branches add. */
 function newId({ source }: Version, line: number, { text }: NewBlock): string {
-  return `run-${createHash('sha256')
+  return `cell-${createHash('sha256')
     .update(JSON.stringify([source, line, text]))
     .digest('hex')
     .slice(0, 6)}`

@@ -1,5 +1,5 @@
 /** Leaves the lines that the learner has taken back out of the copy of a session. */
-import { REPLACES_RUN, REWINDS } from '../../core/scenario/script.ts'
+import { REPLACES_RUN, REWINDS } from '../../core/scenario/lines/script.ts'
 import type { TypedBlock } from './promptCells.ts'
 
 /** A line that has succeeded, with the number of steps that the run had before and after it. */

@@ -7,6 +7,7 @@ import { FrontMatterProblem, readFrontMatter } from '../../core/base/formats/fro
 import { stripControls } from '../../core/draw/controlCharacters.ts'
 import { lexBlocks } from '../../core/draw/markdown/lexer.ts'
 import { SEPARATOR } from '../../core/scenario/recording/separator.ts'
+import { isReleasedCell, migrateLines } from '../../migrations/scenario/surplusWords.ts'
 import { numberDrawings } from '../format/figure/figureNumbers.ts'
 import {
   type Cell,
@@ -69,6 +70,7 @@ export function parseNotebook(path: string, source: string): NotebookDocument {
     .flatMap(splitTexts)
     .map(withoutRecordedOutput)
     .map((part) => withChangedLines(part, lines, changed))
+    .map(withReleasedMeaning)
   const blocks = blocksOf(parts, lines, written.split('\n'))
   const inBlocks = parts.flatMap((part) => problemOf(part) ?? [])
   const inText = problems.filter(({ line }) => !inBlocks.some((one) => one.line === line))
@@ -117,6 +119,14 @@ function withChangedLines(part: Part, lines: readonly string[], changed: readonl
   const isWritten = (text: string): boolean => text !== lines[found.line - 1]
   const source = part.cell.source.split('\n').filter(isWritten).join('\n')
   return { ...part, cell: { ...rebuildCell(part.cell, source), problem } }
+}
+
+function withReleasedMeaning(part: Part): Part {
+  if (part.kind === 'prose' || part.cell.kind !== 'scenario' || !isReleasedCell(part.cell.id)) return part
+  const source = migrateLines(part.cell.source)
+  return source === part.cell.source
+    ? part
+    : { ...part, cell: { ...part.cell, ...rebuildCell(part.cell, source), expected: null } }
 }
 
 /** Shows a malformed block as a listing, below its error. */

@@ -1,8 +1,8 @@
 /** Turns the lines that succeeded at a prompt, and the cells of lessons, into the cells of a notebook. */
 
 import { isFunctionName } from '../../core/scenario/functionHelp.ts'
-import { STARTS_RUN } from '../../core/scenario/script.ts'
-import { type Command, changesRun, findCommand } from '../../core/scenario/session.ts'
+import { STARTS_RUN } from '../../core/scenario/lines/script.ts'
+import { type Command, changesRun } from '../../core/scenario/session.ts'
 import { commandsAt } from '../format/figure/applySetting.ts'
 import { controlLine, isInitial, type Setting } from '../format/figure/controls.ts'
 import { figureSpecOf } from '../format/figure/figureSpec.ts'
@@ -23,22 +23,26 @@ export interface TypedBlock extends NewBlock {
 
 const SHOWS_CODE = /^show\s+(?:code|flaw|properties)\b/
 /** The commands that are about the program rather than about an experiment. */
-const LOOKUPS = ['help', 'protocols', 'token', 'edit']
+const LOOKUPS = ['help', '帮助', 'protocols', 'token', 'edit']
 
 /** A cell starts with each new run, and ends with a line that `prints`. Returns null for a line that isn't kept. */
-export function typedBlock(typed: string, prints: boolean, commands: readonly Command[]): TypedBlock | null {
+export function typedBlock(
+  typed: string,
+  prints: boolean,
+  language: RunCell['kind'] = 'scenario',
+): TypedBlock | null {
   const line = typed.trim()
   if (line === '' || line === '#') return null
   if (line.startsWith('#')) return { kind: 'text', text: closedNote(line.replace(/^#(?!#) */, '')) }
-  const command = findCommand(commands, line.split(/\s/, 1)[0]!)
-  if (command === undefined) return isFunctionName(line) ? null : { kind: 'ts', text: line }
-  if (LOOKUPS.includes(command.name)) return null
+  if (language === 'ts') return isFunctionName(line) ? null : { kind: 'ts', text: line }
+  const [word = ''] = line.split(/\s/, 1)
+  if (LOOKUPS.includes(word) || /^[\w-]+ ?\?+$/.test(line)) return null
   return {
     kind: 'scenario',
     text: line.replace(/\s*\n\s*/g, ' '),
     continues: !STARTS_RUN.test(line) && !SHOWS_CODE.test(line),
     isOpen: !prints,
-    isPostscript: command.name === 'save',
+    isPostscript: word === 'save',
   }
 }
 
@@ -60,7 +64,9 @@ export function figureBlocks(
   commands: readonly Command[],
 ): TypedBlock[] {
   const above = chainTo({ ...lesson, parts: [...lesson.parts], isNotebook: true }, cell).slice(0, -1)
-  const setup = setupBlocks(above, commands).flatMap(({ text }) => typedBlock(text, false, commands) ?? [])
+  const setup = setupBlocks(above, commands).flatMap(
+    ({ kind, text }) => typedBlock(text, false, kind === 'ts' ? kind : 'scenario') ?? [],
+  )
   const cells = cellsOf(lesson)
   const below = cells.slice(cells.findIndex(({ id }) => id === cell.id) + 1)
   const notes = below

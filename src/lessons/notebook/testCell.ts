@@ -3,9 +3,11 @@
 import { say, t } from '../../core/base/text/language.ts'
 import type { View } from '../../core/base/views/view.ts'
 import { NO_THROW } from '../../core/run/judgeRun.ts'
+import { isAsserting } from '../../core/scenario/lineExpectation.ts'
 import { LineProblem } from '../../core/scenario/play.ts'
 import { ProblemInProtocol } from '../../core/scenario/problem.ts'
 import { effectOf, type Session } from '../../core/scenario/session.ts'
+import { findIgnoredWords } from '../../migrations/scenario/surplusWords.ts'
 import { commandsAt } from '../format/figure/applySetting.ts'
 import { isInitial } from '../format/figure/controls.ts'
 import { strayComments } from '../format/figure/figureComments.ts'
@@ -52,21 +54,26 @@ export function* testCell(
   const remarks = strayComments(cell.source).map(({ text, form }) =>
     t('"{text}" is only a comment; write {form}', { text, form }),
   )
+  for (const words of cell.commands.flatMap(({ text }) => findIgnoredWords(text) ?? []))
+    remarks.push(t('"{words}" is ignored, as it was when this cell was saved', { words }))
   for (const expectation of expectations) {
     const session = newSession()
     const above = chainTo(lesson, cell).slice(0, -1)
     // A cell above that can't run has its own result.
-    if (!above.every((one) => one.kind === 'ts' || canContinue(session, one))) return
+    const replays = [...above, cell].some(({ source }) => /^\s*replay\s*(?:#.*)?$/m.test(source))
+    if (!above.every((one) => one.kind === 'ts' || canContinue(session, one, replays))) return
     const result = testSetting(lesson, session, cell, expectation)
     const setting = controls.map(({ name }, i) => `${name}=${expectation.setting[i]}`).join(' ')
     yield { ...result, setting, warnings: [...result.warnings, ...remarks.splice(0)] }
   }
 }
 
-/** A search leaves the run as it is, so it isn't repeated for the cells below. */
-function canContinue(session: Session, cell: ScenarioCell): boolean {
-  const steps = cell.commands.filter(({ text }) => effectOf(text, session.commands) !== 'searches')
-  return cell.problem === undefined && !(playCell(session, steps).played instanceof LineProblem)
+/** A search leaves the run as it is, so it isn't repeated for the cells below, unless one of them `replays` its result. */
+function canContinue(session: Session, cell: ScenarioCell, replays: boolean): boolean {
+  const works = (line: ScenarioCell['commands'][number]): boolean =>
+    (!replays && effectOf(line.text, session) === 'searches') ||
+    !(playCell(session, [line]).played instanceof LineProblem)
+  return cell.problem === undefined && session.batch(() => cell.commands.every(works))
 }
 
 function testSetting(
@@ -96,8 +103,7 @@ function testSetting(
     const advice = suggestion === null ? [] : [t('did you mean {suggestion}?', { suggestion })]
     return result(outcome, [[say({ text: message, marking }), ...advice].join('; ')], played.line)
   }
-  const isAssertion = ({ words }: PlayedCommand): boolean =>
-    effectOf(words[0]!, session.commands) === 'asserts'
+  const isAssertion = ({ result }: PlayedCommand): boolean => isAsserting(result)
   // An `expect` and a recording describe the run that the cell is written with.
   const isAsWritten = isInitial(figureSpecOf(cell).controls, setting)
   if (isAsWritten) {
@@ -107,6 +113,9 @@ function testSetting(
   }
   const assertions = isAsWritten ? commands.filter(isAssertion) : []
   const asserted = assertions.flatMap(judgedBy)
+  const expectsOwn = assertions.some(({ result }) =>
+    result.verdicts.some((one) => one.isExpected && one.kind === 'broken'),
+  )
   const checked = commands.filter((one) => !isAssertion(one)).flatMap(judgedBy)
   const all = [...thrownIn(session), ...asserted, ...checked]
   const textsOf = (list: readonly Judged[], kind: Judged['kind']): string[] =>
@@ -122,8 +131,12 @@ function testSetting(
     return result('failed', expecting('held', [...violations, ...undecided, ...held]))
   if (undecided.length > 0) return result('gaveUp', [...undecided, ...violations, ...held])
   if (violations.length > 0) return result('passed', [...violations, ...held])
-  if (stated !== null && checked.length === 0) return result('failed', [say(NOTHING_CHECKED)])
-  if (stated === 'violated') return result('failed', expecting(stated, held))
+  if (expectsOwn && stated !== 'held') return result('passed', textsOf(all, 'held'))
+  if (expectsOwn) return result('failed', expecting('held', textsOf(all, 'held')))
+  if (stated !== null && checked.length === 0 && !assertions.some(({ words }) => words[0] !== 'expect'))
+    return result('failed', [say(NOTHING_CHECKED)])
+  if (stated === 'violated')
+    return result('failed', expecting(stated, held.length > 0 ? held : textsOf(all, 'held')))
   return result(all.length === 0 ? 'unchecked' : 'passed', textsOf(all, 'held'))
 }
 
@@ -152,7 +165,7 @@ function expecting(verdict: string, found: readonly string[]): string[] {
 
 function judgedBy({ words, result }: PlayedCommand): Judged[] {
   const views = verdictViews(result.view)
-  return result.verdicts.map(({ property, kind }) => {
+  return result.verdicts.map(({ property, kind, isExpected }) => {
     // Properties with the same verdict share a view.
     const view = views.find((one) => one.property.split(' ').includes(property) || one.property === property)
     const ownKind = kind === 'broken' ? 'violated' : kind
@@ -167,7 +180,10 @@ function judgedBy({ words, result }: PlayedCommand): Judged[] {
           words.join(' '),
           say(hasOwnNote ? { text: result.note, marking: result.marking } : `${property} ${ownKind}`),
         ].join(': ')
-    return { kind: property === NO_THROW && kind === 'broken' ? 'threw' : ownKind, text }
+    if (property === NO_THROW && kind === 'broken') return { kind: 'threw', text }
+    if (isExpected === undefined) return { kind: ownKind, text }
+    const verdict = kind === 'broken' ? 'held' : 'violated'
+    return isExpected ? { kind: 'held', text } : { kind: 'violated', text: expecting(verdict, [text])[0]! }
   })
 }
 

@@ -3,7 +3,8 @@
  * which only the cells that a printed claim cites are needed, and only once that claim is reached.
  */
 
-import { type Command, findCommand } from '../../core/scenario/session.ts'
+import { findCommand } from '../../core/scenario/selectCommand.ts'
+import type { Command } from '../../core/scenario/session.ts'
 import { type Cell, cellsOf, isRun, type Lesson, type RunCell } from '../format/lesson.ts'
 
 export class CellSchedule {

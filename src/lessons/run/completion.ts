@@ -6,7 +6,8 @@
 import type { Value } from '../../core/base/canonical.ts'
 import { FUNCTION_NAMES } from '../../core/scenario/functionHelp.ts'
 import { completePrompt } from '../../core/scenario/prompt/completePrompt.ts'
-import { findCommand, type Session } from '../../core/scenario/session.ts'
+import { findCommand } from '../../core/scenario/selectCommand.ts'
+import type { Session } from '../../core/scenario/session.ts'
 import { LANGUAGE, UNAVAILABLE } from '../../host/sandbox/globals.ts'
 import { type Outline, outlineValue } from '../../host/sandbox/outlineValue.ts'
 

@@ -2,7 +2,7 @@
 
 import { catchError } from '../../core/base/errors.ts'
 import type { HistoryEvent } from '../../core/history/read.ts'
-import { CHALLENGE_HELP } from '../../core/scenario/commands/challengeHelp.ts'
+import { CHALLENGE_HELP, executeMove } from '../../core/scenario/commands/challengeHelp.ts'
 import { LineProblem, play } from '../../core/scenario/play.ts'
 import {
   NOTHING,
@@ -185,8 +185,8 @@ export class LessonRun {
 
   /** Executes a line typed by the learner. An invalid line throws `ScenarioProblem` and changes nothing. */
   prompt(line: string): Result {
-    if (this.active.challenge !== null && line.trim() === 'help') return { ...NOTHING, view: CHALLENGE_HELP }
-    return this.session.execute(line)
+    if (this.active.challenge === null) return this.session.execute(line)
+    return line.trim() === 'help' ? { ...NOTHING, view: CHALLENGE_HELP } : executeMove(this.session, line)
   }
 
   /** A serializable snapshot that can be sent to another thread. */

@@ -14,6 +14,7 @@ import type { Marking } from '../../core/base/text/localizableText.ts'
 import { isValidView } from '../../core/base/views/validateView.ts'
 import type { Line, View } from '../../core/base/views/view.ts'
 import type { Offer } from '../../core/scenario/problem.ts'
+import { migrateSavedLines } from '../../migrations/scenario/savedLines.ts'
 import type { RunCell } from '../format/lesson.ts'
 import type { CellState, ChallengeState } from './cellState.ts'
 
@@ -74,6 +75,8 @@ export interface ScratchCell {
 
 export interface SavedResults {
   readonly schemaVersion: 1
+  /** Missing in a file from before 2.0, whose lines ignored their surplus words. */
+  readonly language?: 2
   readonly cells: readonly SavedCell[]
   readonly changed: readonly ChangedCell[]
   readonly scratch: readonly ScratchCell[]
@@ -87,6 +90,7 @@ export interface SavedResults {
 
 export const NO_RESULTS: SavedResults = {
   schemaVersion: 1,
+  language: 2,
   cells: [],
   changed: [],
   scratch: [],
@@ -122,7 +126,7 @@ export function readStoredResults(text: string): StoredResults {
   const scratch = entriesOf(value.scratch, SCRATCH)
   const lists = { cells, changed, scratch, older }
   const isWhole = LISTS.every((name) => lists[name].length === value[name].length)
-  return { notebook: { ...value, ...lists }, state: isWhole ? 'whole' : 'damaged' }
+  return { notebook: migrateSavedLines({ ...value, ...lists }), state: isWhole ? 'whole' : 'damaged' }
 }
 
 const LISTS = ['cells', 'changed', 'scratch', 'older'] as const

@@ -1,5 +1,7 @@
 /** Before challenges had a board, their saved lines included mistyped ones, searches and TypeScript. */
-import { findCommand, type Session } from '../../core/scenario/session.ts'
+
+import { findCommand } from '../../core/scenario/selectCommand.ts'
+import type { Session } from '../../core/scenario/session.ts'
 
 interface SavedLine {
   readonly line: string

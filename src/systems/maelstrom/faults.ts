@@ -1,6 +1,6 @@
 /** Generates a seeded schedule of faults to inject into a cluster of external programs. */
 import { type RandomStream, randomStream } from '../../core/base/random.ts'
-import { type OneWayPartition, oneWayText } from '../../core/world/oneWay.ts'
+import { type OneWayPartition, oneWayText } from '../../core/world/faults/oneWay.ts'
 
 export const FAULTS = ['partition', 'loss', 'kill', 'pause', 'members', 'one-way'] as const
 export type FaultKind = (typeof FAULTS)[number]

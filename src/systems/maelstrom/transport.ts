@@ -1,6 +1,6 @@
 /** Simulates an unreliable network with message delays, message loss and partitions. */
 import type { RandomStream } from '../../core/base/random.ts'
-import type { OneWayPartition } from '../../core/world/oneWay.ts'
+import type { OneWayPartition } from '../../core/world/faults/oneWay.ts'
 
 /** The maximum deviation of a message's delay from the mean. Jitter causes messages to be reordered. */
 const MAX_JITTER_MS = 5

@@ -1,10 +1,11 @@
 /** Describes a scene for a screen reader, which can't use the picture. */
-import { t } from '../../core/base/text/language.ts'
+import { say, t } from '../../core/base/text/language.ts'
 import { commaList, sentences } from '../../core/base/text/phrasing.ts'
 import type { Scene, SceneMessage, SceneNode } from '../../core/base/views/scene.ts'
+import { describeDelay } from '../../core/draw/networkNotes.ts'
 import { badgeOf } from '../html/figure/tileDiagram/survey.ts'
 
-export function sceneWords({ nodes, clients, messages, cuts }: Scene): string {
+export function sceneWords({ nodes, clients, messages, cuts, slow = [] }: Scene): string {
   const links = cuts.map(({ from, to, isOneWay }) =>
     isOneWay ? t("{from} can't reach {to}", { from, to }) : t('{from}–{to} cut', { from, to }),
   )
@@ -12,7 +13,7 @@ export function sceneWords({ nodes, clients, messages, cuts }: Scene): string {
     ...nodes.map((node) => describe(node.name, stateOf(node))),
     ...clients.map(({ name, request, reply }) => describe(name, [request, reply ?? t('no reply yet')])),
     describe(t('Messages in flight'), messages.map(messageWords)),
-    describe(t('Network'), links),
+    describe(t('Network'), [...links, ...slow.map((one) => say(describeDelay(one)))]),
   ])
 }
 

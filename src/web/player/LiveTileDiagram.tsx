@@ -144,8 +144,9 @@ function needsOf(survey: Survey): string {
 }
 
 /** A click first undoes the fault that a node already has, unless the tool is meant only for such nodes. */
-function effectOf({ mood, isCutOff }: SceneNode, tool: Tool): readonly [Tool, string] {
+function effectOf({ mood, isCutOff, isSlow }: SceneNode, tool: Tool): readonly [Tool, string] {
   if ((mood === 'down' || mood === 'paused') && !isOnlyFor(mood, tool)) return ['crash', WORDS.undo[mood]]
+  if (tool === 'slow' && isSlow) return [tool, WORDS.undo.slow]
   return [tool, tool === 'isolate' && isCutOff ? WORDS.undo.cutOff : WORDS.tools[tool]]
 }
 

@@ -27,6 +27,10 @@ export function Prompt({ controller }: { readonly controller: Controller }): Rea
     void controller.ask({ kind: 'complete', line }).then((reply) => setCompletions(reply.completions ?? []))
   }, [controller, line])
 
+  // The prompt is below the player, so an answer may begin below the window.
+  const latest = useRef<HTMLDivElement>(null)
+  useEffect(() => void latest.current?.scrollIntoView({ block: 'nearest' }), [entries])
+
   const submit = async (line: string): Promise<void> => {
     if (line.trim() === '' || isRunning) return
     setLine('')
@@ -99,19 +103,25 @@ export function Prompt({ controller }: { readonly controller: Controller }): Rea
         ))}
       </div>
       <div role="log">
-        {entries.map(({ id, line, reply: { output = [], problem, offers: instead, token, properties } }) => (
-          <div key={id} className="entry">
-            <p className="line">› {line}</p>
-            {problem && <p className="sbp-problem">{problem}</p>}
-            {problem && <div className="completions">{renderOffers(instead)}</div>}
-            {token && (
-              <button type="button" className="primary" onClick={() => playFound(token, properties)}>
-                {WORDS.playFound}
-              </button>
-            )}
-            <Outputs outputs={output} />
-          </div>
-        ))}
+        {entries.map(
+          ({
+            id,
+            line: typed,
+            reply: { line = typed, output = [], problem, offers: instead, token, properties },
+          }) => (
+            <div key={id} className="entry" ref={id === entries[0]!.id ? latest : undefined}>
+              <p className="line">› {line}</p>
+              {problem && <p className="sbp-problem">{problem}</p>}
+              {problem && <div className="completions">{renderOffers(instead)}</div>}
+              {token && (
+                <button type="button" className="primary" onClick={() => playFound(token, properties)}>
+                  {WORDS.playFound}
+                </button>
+              )}
+              <Outputs outputs={output} />
+            </div>
+          ),
+        )}
       </div>
     </section>
   )

@@ -11,7 +11,7 @@ import type { TourScript } from '../../lessons/gallery/galleryEntry.ts'
 /** The run to open. With neither `token` nor `lines`, it is the session's current run. `play` follows `lines`. */
 export interface Start extends Partial<TourScript> {
   readonly token?: string
-  /** Scenario commands. They must never come from a link. */
+  /** Scenario commands. Unlike a token's lines, they aren't checked, so they must never come from a link. */
   readonly lines?: readonly string[]
   /** The commands of every part of the tour that the run belongs to. The tile diagram has room for them all. */
   readonly tour?: readonly (readonly string[])[]
@@ -63,6 +63,8 @@ export interface PlayerReply {
   /** Why the request failed, or a warning about the run. */
   readonly problem?: string
   readonly output?: readonly Output[]
+  /** The typed line, with a lasting name in place of a number from a menu. */
+  readonly line?: string
   readonly verdicts?: readonly PropertyVerdict[]
   /** The run up to the playhead, or the counterexample that a command found. */
   readonly token?: string
@@ -119,6 +121,7 @@ export interface SceneNode extends Drawn.SceneNode {
   readonly timer: LiveTimer | null
   /** Whether a partition separates the node from the largest group. */
   readonly isCutOff: boolean
+  readonly isSlow: boolean
 }
 
 export interface SceneMessage

@@ -30,10 +30,11 @@ export const WORDS = {
   tools: {
     crash: t('Crash'),
     pause: t('Pause'),
+    slow: t('Slow down'),
     isolate: t('Cut off'),
     oneWay: t('Cut one way'),
   } satisfies Record<Tool, string>,
-  undo: { down: t('Restart'), paused: t('Resume'), cutOff: t('Reconnect') },
+  undo: { down: t('Restart'), paused: t('Resume'), cutOff: t('Reconnect'), slow: t('Speed up') },
   legend: t('The bar in a node is its timer. Click a message to lose it.'),
 
   request: t('Send a request'),

@@ -7,6 +7,7 @@ import {
   progressText,
   readStoredProgress,
 } from '../../learner/workspace/progress.ts'
+import { migrateSavedLines } from '../../migrations/scenario/savedLines.ts'
 import { Database, type StorageProblem } from './database.ts'
 import { type Draft, leaveDrafts, newDraftsKey, takeDrafts } from './drafts.ts'
 import { type LessonWork, NO_WORK, withEdit } from './lessonWork.ts'
@@ -160,7 +161,7 @@ export class CourseStorage {
 }
 
 function workIn(stored: unknown): LessonWork {
-  return { ...NO_WORK, ...(stored as Partial<LessonWork>) }
+  return migrateSavedLines({ ...NO_WORK, ...(stored as Partial<LessonWork>) })
 }
 
 function filesIn(stored: unknown): WorkFiles {

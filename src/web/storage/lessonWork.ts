@@ -3,6 +3,8 @@ import type { Sources } from '../../host/protocolLoader/compiledModule.ts'
 import type { ChangedCells } from '../kernel/messages.ts'
 
 export interface LessonWork {
+  /** Missing in a record from before 2.0, whose lines ignored their surplus words. */
+  readonly language?: 2
   readonly changed: ChangedCells
   /** The edited files of each protocol. */
   readonly edits: { readonly [protocol: string]: Sources }

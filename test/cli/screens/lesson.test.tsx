@@ -267,7 +267,7 @@ describe('the prompt', () => {
     expect(screen.text).not.toContain('crash rm9')
   })
 
-  test('saves the commands that a verb stands for', async () => {
+  test('saves a verb as it was typed', async () => {
     const course = fakeCourse()
     const screen = await inLesson(course)
     await screen.type('n<enter>:begin t2<enter>')
@@ -277,10 +277,7 @@ describe('the prompt', () => {
       .results(LESSON)
       .read()
       .cells.find(({ id }) => id === 'blocked')!
-    expect(typed.map(({ line }) => line)).toEqual([
-      expect.stringMatching(/^request \w+ tm begin tx=t2$/),
-      expect.stringMatching(/^run /),
-    ])
+    expect(typed.map(({ line }) => line)).toEqual(['begin t2'])
     expect(typed.at(-1)).not.toHaveProperty('offers')
   })
 
@@ -288,7 +285,7 @@ describe('the prompt', () => {
     const words = 'again '.repeat(20)
     const cell = await inLesson(lessonOf(RUN.replace('deliver all', `deliver ${words}`)))
     await cell.type('<enter>')
-    expect(cell.text).toMatch(/^. {3}deliver again .*…\n. +\^ expected "from"/m)
+    expect(cell.text).toMatch(/^. {3}deliver again .*…\n. +\^ no again/m)
     const screen = await inLesson()
     await screen.type(`nn:deliver ${words}<enter>`)
     expect(screen.text).toMatch(/here: deliver again .*…\n. +\^/)

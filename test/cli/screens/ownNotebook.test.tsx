@@ -32,7 +32,6 @@ import { cellsOf } from '../../../src/lessons/format/lesson.ts'
 import { parseNotebook } from '../../../src/lessons/notebook/parseNotebook.ts'
 import { figureBlocks } from '../../../src/lessons/notebook/promptCells.ts'
 import { withScratch } from '../../../src/lessons/run/savedResults.ts'
-import { markTyped } from '../../../src/lessons/run/typed/typedLines.ts'
 import { fakeCourse, LESSON } from '../fakes.ts'
 import { Mounted } from './mounted.tsx'
 
@@ -98,10 +97,10 @@ test('a notebook is created, written, renamed, found and published from the map,
   await screen.type('<enter>Why<enter>#A question.<enter>')
   await screen.paste('cluster two-phase-commit\nhelp all\ncheck AC1\ncrash rm1\ncrsh\n')
   await screen.type('<esc>orest<tab><tab><ctrl-r> x<undo><undo><esc><home><enter> not<enter>')
-  expect(stored().replace(/run-\w+/g, 'new')).toBe(
+  expect(stored().replace(/cell-\w+/g, 'new')).toBe(
     `# Why not\n\nA question.\n${cell('new', 'cluster two-phase-commit')}${cell('new', 'check AC1')}${cell('new', 'crash rm1')}${cell('new', 'restart rm1')}`,
   )
-  expect(screen.text).not.toMatch(/run-|minutes|done yet|not run/)
+  expect(screen.text).not.toMatch(/cell-|minutes|done yet|not run/)
   await screen.type('<esc>question<enter>?/web page<enter>y')
   await screen.sees('any browser')
   expect(readFileSync(path.replace('.md', '-not.html'), 'utf8')).toMatch(/A question.*Figure 4.*<svg/s)
@@ -270,11 +269,6 @@ describe('the prompt at the end of the page', () => {
     parseNotebook(path, stored())
       .blocks.slice(1)
       .map(({ kind, text }) => `${kind}: ${text}`)
-  const WRITE = markTyped('write x 1', [
-    'run 200ms',
-    'request client n1 write key=x value=1',
-    'run until reply=write_ok',
-  ]).join('\n')
 
   test('makes a cell of each line that works, with the rows that the prompt prints', async () => {
     const screen = await opened('# Why\n')
@@ -284,7 +278,7 @@ describe('the prompt at the end of the page', () => {
     expect(cells().slice(0, 4)).toEqual([
       'text: A question.',
       'scenario: cluster raft-kv',
-      `scenario: ${WRITE}`,
+      'scenario: write x 1',
       'scenario: partition leader',
     ])
     expect(screen.text).toMatch(
@@ -295,10 +289,10 @@ describe('the prompt at the end of the page', () => {
     expect(screen.text).toContain('Figure 4')
   })
 
-  test('answers a question or a mistake without a cell, and stops a paste there', async () => {
+  test('answers help or a mistake without a cell, and stops a paste there', async () => {
     const screen = await opened(SOURCE)
-    await screen.type(':tm<enter>')
-    expect(screen.text).toMatch(/> tm +not a cell/)
+    await screen.type(':help crash<enter>')
+    expect(screen.text).toMatch(/> help crash +not a cell/)
     await screen.paste('explore Nothing\nheal\n')
     expect(screen.text).toMatch(/> explore Nothing +↑ to correct it.*one line after it did not run/s)
     expect(stored()).toBe(SOURCE)
@@ -307,9 +301,9 @@ describe('the prompt at the end of the page', () => {
   test('a line that repeats the run says so, and follows an edit above it', async () => {
     const screen = await opened('# Why\n')
     await screen.paste('cluster raft-kv\nwrite x 1\nbreak 1\n')
-    expect(screen.text).toMatch(/│ break 1\n│ +Repeated your run on: cluster raft-kv rule\.(?!.*of date)/s)
+    expect(screen.text).toMatch(/│ break forceVote=never\n│ +Planted a bug(?!.*of date)/s)
     await screen.type('<esc><up><enter>7<esc>')
-    expect(stored().match(/value=17/g)).toHaveLength(2)
+    expect(stored()).toMatch(/^write x 17$.*^break forceVote=never$/ms)
   })
 
   test('takes back the last cell on undo', async () => {
@@ -346,42 +340,23 @@ describe('the prompt at the end of the page', () => {
     expect(screen.text).toContain('┃ › older')
   })
 
-  test('verbs in a cell become commands, and one undo takes back the whole edit', async () => {
+  test('a verb in a cell is saved as typed, and one undo takes back the whole edit', async () => {
     const source = `# Why\n${cell('a', 'cluster   raft-kv # mine')}${cell('b', 'heal')}`
     const screen = await opened(source)
     await screen.type('r<down>r<enter><end><enter>write x')
     expect(screen.text).toContain('write KEY VALUE')
     await screen.type(' 1<ctrl-o>')
-    expect(stored()).toBe(source.replace('# mine', `# mine\n${WRITE}`))
+    expect(stored()).toBe(source.replace('# mine', '# mine\nwrite x 1'))
     expect(screen.text).toMatch(/✓ write_ok.*┃ heal/s)
     await screen.type('z')
     expect(stored()).toBe(source)
   })
 
-  test('a verb is shown as its commands once somebody has changed those', async () => {
-    const screen = await opened(
-      `# Why\n${cell('a', `cluster raft-kv\n${WRITE.replace('value=1', 'value=5')}`)}`,
-    )
-    await screen.type('a')
-    expect(screen.text).toMatch(/│ request client n1 write key=x value=5.*✓ write_ok/s)
-    expect(stored()).toContain('value=5')
-  })
-
-  test('a verb follows an edit above it, but keeps its commands after an outside save until it is run', async () => {
-    const source = `# Why\n${cell('a', 'cluster raft-kv')}${cell('b', WRITE)}`
-    const FOLLOWED = /#> write x 1.*request client n[23] write/s
-    const screen = await opened(source)
+  test('a verb follows an edit above it, and the file keeps it as it is', async () => {
+    const screen = await opened(`# Why\n${cell('a', 'cluster raft-kv')}${cell('b', 'write x 1')}`)
     await screen.type('a<down><enter><enter>run 1s<enter>crash n1<esc>')
-    expect(stored()).toMatch(FOLLOWED)
-    expect(screen.text).toMatch(/│ write x 1\n(?!.*of date).*✓ write_ok.*1 result has changed/s)
-    await screen.type('z')
-    expect(stored()).toBe(source)
-
-    writeFileSync(path, source.replace('raft-kv', 'raft-kv\nrun 1s\ncrash n1'))
-    await screen.sees('! Out of date')
-    expect(stored()).toContain(WRITE)
-    await screen.type('a')
-    expect(stored()).toMatch(FOLLOWED)
+    expect(screen.text).toMatch(/│ write x 1\n.*✓ write_ok +from n[23]/s)
+    expect(stored()).toContain(cell('b', 'write x 1'))
   })
 
   test('a cell that runs on after a reply shows that reply, and no stall', async () => {
@@ -450,7 +425,7 @@ describe('a session at the prompt', () => {
       'cluster zab\ncluster raft-log\nrun 500ms\ncrash n2\nrun 1s\nback 5\ngoto 40\ncrash n3\n',
     )
     await screen.type('?/notebook<enter>Why<enter>')
-    expect(stored().replace(/run-\w+/, 'new')).toBe(
+    expect(stored().replace(/cell-\w+/, 'new')).toBe(
       `# Why\n${cell('new', 'cluster raft-log\nrun 500ms\ncrash n3')}`,
     )
   })
@@ -527,10 +502,10 @@ describe("Jupyter's habits", () => {
     async (key) => {
       const screen = await opened('# Why\n')
       await screen.type('<esc>b')
-      await screen.paste('cluster two-phase-commit\ngoto 0 drops=2\nexplore AC1')
+      await screen.paste('cluster two-phase-commit seed=1 seed=2\nexplore AC1')
       expect(screen.text).toContain('Esc save and run')
       await screen.type(`<${key}>`)
-      await screen.sees('made no difference')
+      await screen.sees(/! .*seed/)
     },
   )
 
@@ -589,8 +564,8 @@ describe("Jupyter's habits", () => {
 
   test.each([
     ['help<enter>', 'protocols  settings'],
-    ['settings no-op<enter>', 'firstEntry is now: no-op'],
-    ['settings refusalCode<enter>', 'refusalCode is fixed in this protocol: 0'],
+    ['settings no-op<enter>', 'is now: no-op'],
+    ['settings refusalCode<enter>', 'is fixed in this protocol: 0'],
     ['cluster?<enter>', 'Starts a new cluster'],
     ['nodes?<enter>', '.commitIndex'],
     ['_<enter>', '_ is the last value'],

@@ -3,6 +3,7 @@
 import { describe, expect, test } from 'vitest'
 import { Repl } from '../../../cli/screens/Repl.tsx'
 import { ReplModel } from '../../../cli/screens/replModel.ts'
+import { withKnownKeyCodes } from '../../../cli/terminal/keyPresses.ts'
 import { linesView } from '../../../src/core/base/views/view.ts'
 import { viewText } from '../../../src/core/draw/text.ts'
 import { withIndentedValues } from '../../../src/lessons/notebook/indentedValues.ts'
@@ -33,6 +34,28 @@ describe('input', () => {
     expect(host.text).toContain(' › deliver begin')
   })
 
+  test('an erasure acts on the line of the cursor, and can be inserted again or undone', async () => {
+    const host = await typing()
+    await host.type('g({<enter>one two<ctrl-u>')
+    expect(host.text).toMatch(/ › g\(\{\n ·\s*\n/)
+    await host.type('<ctrl-y><ctrl-w>')
+    expect(host.text).toMatch(/ · +one\s*\n/)
+    await host.type('<undo>')
+    expect(host.text).toMatch(/ · +one two/)
+  })
+
+  test("the history goes on from a search's result", async () => {
+    const host = await typing('cluster two-phase-commit')
+    await host.type('crash tm<enter>crash rm1<enter>step<enter>heal<enter><ctrl-r>rm1<enter>')
+    expect(host.text).toContain(' › crash rm1')
+    await host.type('<down>')
+    expect(host.text).toContain(' › step')
+  })
+
+  test("xterm's code for Shift-Enter is read as kitty's", () => {
+    expect(withKnownKeyCodes('a\u001b[27;2;13~')).toBe('a\u001b[13;2u')
+  })
+
   test('scrolls by pages, and a new line jumps back to the end', async () => {
     const host = await typing('cluster two-phase-commit')
     await host.type('help all<enter>')
@@ -54,10 +77,10 @@ describe('input', () => {
     expect(host.text).toContain('╌╌╌')
   })
 
-  test('check counts the properties that hold', async () => {
+  test('check quick counts the properties that hold', async () => {
     const host = await typing('cluster raft-log')
-    await host.type('check<enter>')
-    expect(host.text).toMatch(/> check\n +✓ ElectionSafety, .* 3 more/)
+    await host.type('check quick<enter>')
+    expect(host.text).toMatch(/> check quick\n +✓ ElectionSafety, .* 3 more/)
   })
 
   test('an error in pasted lines stops the remaining ones', async () => {

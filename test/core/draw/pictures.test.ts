@@ -180,12 +180,6 @@ describe('the commands', () => {
     ])
   })
 
-  test('without "at", show state prints the usual table and says how to compare', () => {
-    const { view, note } = split.execute('show state role')
-    expect(view).toEqual(split.execute('show state').view)
-    expect(note).toContain('show state at start now')
-  })
-
   test('explore adds the picture to a counterexample, and nothing to a pass', () => {
     const session = after('cluster raft-election rule.isMajority=half n1 n2 terms=1')
     const search = 'explore ElectionSafety timeouts=2'

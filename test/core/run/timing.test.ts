@@ -168,7 +168,7 @@ describe('a reproduction', () => {
     expect(play(puzzle.solution)).toMatchObject({ done: true, steps: 4, par: 4 })
     const { offers, says } = play([])
     expect(offers.flatMap(({ move, drop }) => [move?.line ?? [], drop?.line ?? []].flat())).toEqual([
-      'deliver ping b from a',
+      'deliver ping to b from a',
     ])
     expect(says).toMatch(/^Timeouts are accurate/)
     expect(play(['deliver ping', 'fire a silence'])).toMatchObject({

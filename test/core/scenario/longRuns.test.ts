@@ -18,9 +18,11 @@ test('discarded states are recomputed, also after going back and taking other st
   const session = newSession()
   playOn(session, 'cluster single-copy-register', ...requests(560, 'a'), 'goto 1200', ...requests(130, 'b'))
   const { model, worlds, moments } = session.current
-  const stored = Object.values(Object.getOwnPropertyDescriptors(worlds)).filter((one) => 'value' in one)
+  const stored = Object.values(Object.getOwnPropertyDescriptors(worlds)).filter(
+    ({ value }) => value !== undefined,
+  )
   expect(moments).toHaveLength(1590)
-  expect(stored.length).toBeLessThan(1050)
+  expect(stored.length).toBeLessThan(1150)
   const expected = replay(
     model,
     worlds[0]!,

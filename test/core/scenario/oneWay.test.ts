@@ -10,7 +10,7 @@ import { paintTiles, placeTiles } from '../../../src/core/draw/live/paintTiles.t
 import { Canvas } from '../../../src/core/draw/paint/canvas.ts'
 import { viewText } from '../../../src/core/draw/text.ts'
 import { simulate } from '../../../src/core/run/simulate/simulate.ts'
-import { oneWayOf } from '../../../src/core/world/oneWay.ts'
+import { oneWayOf } from '../../../src/core/world/faults/oneWay.ts'
 import { byHand } from '../../../src/library/byHand.ts'
 
 function after(...lines: string[]) {

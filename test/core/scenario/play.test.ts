@@ -9,6 +9,7 @@ import { CLUSTER_WORDS } from '../../../src/core/scenario/commands/cluster.ts'
 import { commands } from '../../../src/core/scenario/commands/index.ts'
 import { explainProblem, goldenText, parseScenario, play } from '../../../src/core/scenario/play.ts'
 import { problemWithSetting, ScenarioProblem } from '../../../src/core/scenario/problem.ts'
+import { listNamedCommands } from '../../../src/core/scenario/selectCommand.ts'
 import { Session } from '../../../src/core/scenario/session.ts'
 import { fieldValue, splitWords } from '../../../src/core/scenario/words.ts'
 
@@ -30,26 +31,6 @@ function mistake(...lines: string[]): string {
   }
   throw new Error(`"${last}" went through`)
 }
-
-test.each([
-  'deliver all bank',
-  'run 10ms bank',
-  'step 2 bank',
-  'back 1 bank',
-  'goto 0 bank',
-  'show state bank',
-  'show timeline from 0ms bank',
-  'heal bank',
-])('%s: ignores the extra argument and warns about it', (line) => {
-  const notes = [line.replace(/ bank$/, ''), line].map((last) => {
-    const session = newSession()
-    session.execute('cluster deposit shop bank')
-    session.execute('request ann shop pay id=o1')
-    return session.execute(last).note ?? ''
-  })
-  expect(notes[0]).not.toContain('no difference')
-  expect(notes[1]).toContain(`${notes[0]}${notes[0] === '' ? '' : '; '}"bank" made no difference; usage: `)
-})
 
 describe('golden scenarios', () => {
   const folder = join(import.meta.dirname, '../../golden/scenarios')
@@ -247,11 +228,6 @@ describe('an error shows the column, the expected input and a suggestion, and le
       'crush tm\n^ no command is called "crush"; type help for all of them. Try: crash',
     ],
     [
-      'a synonym for a command',
-      ['undo'],
-      'undo\n^ no command is called "undo"; type help for all of them. Try: back',
-    ],
-    [
       'a client with the name of a node',
       ['cluster percolator', 'client ann'],
       'ann is a node; a client may have any other name. Try: client',
@@ -294,7 +270,7 @@ describe('an error shows the column, the expected input and a suggestion, and le
     ],
     [
       'a lie to all receivers with no message in flight',
-      [generals, 'traitor l1 tells all value=retreat'],
+      [generals, 'run', 'traitor l1 tells all value=retreat'],
       '                 ^ l1 has nothing in flight that it could change',
     ],
     [
@@ -305,7 +281,7 @@ describe('an error shows the column, the expected input and a suggestion, and le
     [
       'a message that the Byzantine node cannot send',
       ['cluster signed-messages', 'traitor l1 tells l2 saying="retreat :c:l3"'],
-      '                           ^ no message that it could send is called "retreat :c:l3"; there are attack :c!, attack :c!:l1, retreat :c!, retreat :c!:l1. Try: retreat :c!:l1',
+      '                           ^ no message that it could send is called "retreat :c:l3"; there are attack :c, attack :c!',
     ],
     [
       'a whole message combined with a field',
@@ -329,7 +305,7 @@ describe('an error shows the column, the expected input and a suggestion, and le
     ],
     [
       'a lie with no message in flight',
-      [generals, 'traitor l1 tells l2 nothing'],
+      [generals, 'run', 'traitor l1 tells l2 nothing'],
       '                 ^ l1 has nothing in flight to l2',
     ],
     [
@@ -458,8 +434,7 @@ describe('an error shows the column, the expected input and a suggestion, and le
       'the link from tm to rm1 is cut',
     ],
     ['crashing a node that is down', [cluster, 'crash tm', 'crash tm'], 'tm is already down'],
-    ['restarting a node that is up', [cluster, 'restart tm'], 'tm is up'],
-    ['a timer that is not armed', [cluster, 'fire tm votes'], 'no armed timer of tm is called "votes"'],
+    ['a timer that is not armed', [cluster, 'fire tm votes'], 'tm has no timer armed'],
     [
       'a partition without sides',
       [cluster, 'partition tm rm1'],
@@ -484,7 +459,6 @@ describe('an error shows the column, the expected input and a suggestion, and le
       '                    ^ expected a number, found "many"',
     ],
     ['an unknown budget', [cluster, 'explore AC1 crash=1'], 'explore has no setting "crash"'],
-    ['fuzz without a property', [cluster, 'fuzz seeds=3'], 'expected a property: AC1'],
     ['an unknown limit', [cluster, 'fuzz AC1 lost=0.1'], 'fuzz has no setting "lost"'],
     [
       'an invalid probability',
@@ -583,7 +557,7 @@ describe('completion', () => {
 })
 
 test('every command has a usage line, a description and a matching example', () => {
-  for (const command of commands) {
+  for (const command of listNamedCommands(commands)) {
     expect(command.usage.startsWith(command.alias ?? command.name), command.name).toBe(true)
     expect(command.example.split(' ')[0]).toBe(command.alias ?? command.name)
     expect(command.says).toMatch(/\.$/)

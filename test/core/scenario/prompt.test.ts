@@ -44,16 +44,20 @@ describe('selecting a move', () => {
 })
 
 test('help mentions the numbers', () => {
-  expect(sessionAfter([]).execute('help deliver').note).toContain('show moves')
+  expect(sessionAfter([]).execute('help deliver').note).toContain('its number')
 })
 
-test('leader stands for the only node that leads', () => {
-  expect(() => sessionAfter(['cluster raft-kv', 'crash leader'])).toThrow('no node is the leader right now')
+test('leader stands for the newest leader, and waits for one', () => {
+  expect(sessionAfter(['cluster raft-kv', 'crash leader']).current.moments.at(-1)!.choice).toMatchObject({
+    kind: 'crash',
+    node: 'n1',
+  })
   expect(sessionAfter([...ELECTED, 'crash leader']).world).toEqual(
     sessionAfter([...ELECTED, 'crash n1']).world,
   )
   const split = sessionAfter([...ELECTED, 'partition leader | n2 n3', 'run 400ms'])
-  expect(() => split.execute('crash leader')).toThrow('n1 and n3 each act as the leader')
+  split.execute('crash leader')
+  expect(split.current.moments.at(-1)!.choice).toMatchObject({ kind: 'crash', node: 'n3' })
 })
 
 test('the note of a run starts with the reply to the client and contains no JSON', () => {
@@ -76,7 +80,7 @@ test('protocols lists every protocol and describes the matching ones', () => {
   )
   expect(printed(session, 'protocols raft')).toMatch(/^raft-log +\w/m)
   expect(printed(session, 'protocols raft')).not.toContain('redlock')
-  expect(() => session.execute('cluster raft')).toThrow('type protocols for all of them')
+  expect(() => session.execute('cluster qqqq')).toThrow('type protocols for all of them')
 })
 
 test('a pick that is out of range is refused, and changes nothing', () => {
@@ -117,8 +121,8 @@ describe('run with pick=random', () => {
     expect(infected(session).at(-1)).toMatch(/^[cd]$/)
   })
 
-  test('is suggested by the warning about any other pick', () => {
-    expect(gossip(1).execute('run 1s pick=2').note).toMatch(/"pick=2" made no difference.*pick=random/)
+  test('is suggested by the error about any other pick', () => {
+    expect(() => gossip(1).execute('run 1s pick=2')).toThrow(/"pick=2".*pick=random/)
   })
 
   test.each([

@@ -2,7 +2,7 @@
 import { expect, test } from 'vitest'
 import { alternatives, protocols } from '../../../src/core/protocols/index.ts'
 import { commands } from '../../../src/core/scenario/commands/index.ts'
-import { parseScenario, play } from '../../../src/core/scenario/play.ts'
+import { LineProblem, parseScenario, play } from '../../../src/core/scenario/play.ts'
 import { Session } from '../../../src/core/scenario/session.ts'
 import { splitWords } from '../../../src/core/scenario/words.ts'
 import { makeModel, variant } from '../../../src/core/world/protocol.ts'
@@ -21,22 +21,6 @@ function warnedAt(line: string): string[] {
 }
 
 test.each([
-  ['crash tm dsk=1', 'dsk=1'],
-  ['crash tm process rm1', 'rm1'],
-  ['crash tm process disk=1', 'disk=1'],
-  ['drop prepare rm1 from tm rm2', 'rm2'],
-  ['dup prepare rm1 from', 'from'],
-  ['deliver prepare rm1 from tm twice', 'twice'],
-  ['corrupt prepare rm1 from tm x row=b', 'x row=b'],
-  ['delay prepare rm1 by 5 s', 's'],
-  ['fire tm votes t1 now', 'now'],
-  ['run until decide within', 'within'],
-  ['save my run', 'run'],
-  ['load a b', 'b'],
-  ['branch b 1 2', '2'],
-  ['compare tm with a b', 'b'],
-  ['token please', 'please'],
-  ['help run step', 'step'],
   ['request bob tm begin tx=a tx=b', 'tx=b'],
   ['request bob tm begin tx=12345678901234567891', '12345678901234567891'],
   ['cluster two-phase-commit seed=1 seed=2', 'seed=2'],
@@ -49,6 +33,21 @@ test.each([
   ['history ann txn read x=0 write x=1', null],
 ])('%s', (line, rest) => {
   expect(warnedAt(line)).toEqual(rest === null ? [] : [rest])
+})
+
+test.each([
+  'crash tm dsk=1',
+  'crash tm process disk=1',
+  'drop prepare rm1 from tm rm2',
+  'dup prepare rm1 from',
+  'deliver prepare rm1 from tm twice',
+  'corrupt prepare rm1 from tm x row=b',
+  'run until decide within',
+  'run 5 parsecs',
+  'pause tm for 2 fortnights',
+  'delay prepare rm1 by 5 furlongs',
+])('%s is an error', (line) => {
+  expect(() => warnedAt(line)).toThrow(LineProblem)
 })
 
 test('a # inside quotes does not start a comment', () => {
@@ -79,7 +78,6 @@ test('a numeric per-node setting of null is 0 for built-in nodes and null for an
 })
 
 test.each([
-  ['cluster deposit\nrequest ann shop pay id=o1\nrun until pay_ok', 'no output "pay_ok" came'],
   ['cluster deposit\nrun until booked', 'no output "booked" came'],
   ['cluster deposit rule.isNew=throws\nrequest ann shop pay\ndeliver all', 'the rule failed'],
 ])('%j warns about its last line', (source, message) => {

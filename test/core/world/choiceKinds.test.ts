@@ -44,7 +44,18 @@ const trace: readonly Choice[] = [
 const story = { program: 'ping', rules: [], names: ['a', 'b'], params: {}, options: {}, trace }
 
 /** An example of each kind that is newer than `EVERY_CHOICE`. */
-const NEWER_CHOICES: readonly Choice[] = [{ kind: 'boot', picksByNode: { a: [0, 2] } }]
+const NEWER_CHOICES: readonly Choice[] = [
+  { kind: 'boot', picksByNode: { a: [0, 2] } },
+  { kind: 'slow', links: ['a>b'], byUs: 200 },
+  { kind: 'heal', links: ['b>a'] },
+  { kind: 'arm', fault: { kind: 'pause', node: 'a' }, trigger: { when: 'at', atUs: 3 }, forUs: 5 },
+  {
+    kind: 'arm',
+    fault: null,
+    trigger: { when: 'after', word: 'ping', node: null, from: 'a', to: null },
+    forUs: 0,
+  },
+]
 
 test('every kind of choice survives a token', () => {
   const whole = { ...story, trace: [...trace, ...NEWER_CHOICES] }

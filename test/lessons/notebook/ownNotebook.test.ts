@@ -3,7 +3,6 @@
 import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 import { newLessonRun, newSession } from '../../../cli/course/kernels/newSession.ts'
-import { withExplicitReply } from '../../../src/core/scenario/awaitable.ts'
 import { figureNumbers } from '../../../src/lessons/format/figure/figureNumbers.ts'
 import { cellsOf, chainTo, isRun } from '../../../src/lessons/format/lesson.ts'
 import { editNotebook, type NotebookEdit } from '../../../src/lessons/notebook/editNotebook.ts'
@@ -209,6 +208,6 @@ test("run until offers a client's reply, and stops at it", () => {
   expect(session.complete('run until ')).toEqual(
     expect.arrayContaining(['reply=write_ok', 'commit', 'elected']),
   )
-  expect(session.execute(withExplicitReply('run until write_ok', session.run)).warnings).toBeUndefined()
+  expect(session.execute('run until write_ok').warnings).toBeUndefined()
   expect(session.current.moments.at(-1)?.envelope).toMatchObject({ to: 'ann', body: { type: 'write_ok' } })
 })

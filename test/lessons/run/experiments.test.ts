@@ -110,7 +110,6 @@ test.each([
   ["trial('cluster zab; simulate until=6').now", 'for seconds, write until=6s'],
   ['simulate until=1s faults=2s', "at most the run's 1000 ms"],
   ["trial('cluster raft-election n1 n2 n3 preVote').now", 'preVote was read as the name of a node'],
-  ['cluster zab nodes=5', 'list the names of its nodes'],
   ['cluster two-phase-commit 5', 'list the names of its nodes'],
   ['cluster zab loss=0.1', 'then type: simulate loss=0.1'],
   [

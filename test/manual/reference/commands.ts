@@ -28,7 +28,7 @@ export async function commandsPage(): Promise<string> {
     '# Commands',
     'This page lists every command of `splitbrain` with its flags. `splitbrain help COMMAND` prints the same text for one command.',
     'An argument in `<angle brackets>` is required, one in `[square brackets]` is optional, and `...` allows several. You can name a lesson or an exercise as `two-phase-commit`, `09-two-phase-commit` or `9`. On any screen, `?` lists the keys.',
-    '[Settings and files](settings.md) has the flags that every command accepts, and [Output, exit codes and limits](output.md) describes `--json`. The commands that you type at the prompt of `repl` are [scenario commands](scenario-commands.md).',
+    '[Settings and files](settings.md) has the flags that every command accepts, and [Output, exit codes and limits](output.md) describes `--json`. The commands that you type at the prompt of `repl` are [scenario commands](scenario-language.md).',
     '## Terms',
     TERMS,
   ]

@@ -32,7 +32,7 @@ const NEEDS_TICKS =
 
 const INTRODUCTION = [
   '# Protocols',
-  'This page lists every built-in protocol with its requests, parameters, properties and faulty variants. `splitbrain gallery NAME` plays one, and `splitbrain repl NAME` lets you control it with [scenario commands](scenario-commands.md).',
+  'This page lists every built-in protocol with its requests, parameters, properties and faulty variants. `splitbrain gallery NAME` plays one, and `splitbrain repl NAME` lets you control it with [scenario commands](scenario-language.md).',
   'The example below uses each part of the entry for [`deposit`](#deposit). It sets the parameter `patienceMs`, plants the faulty variant `rule.isNew=always`, sends the request `pay`, and checks the property `EffectOnce`:',
   `<!-- exit: 1 -->
 \`\`\`console

@@ -8,11 +8,11 @@ import { commandsPage } from './commands.ts'
 import { libraryPage } from './library.ts'
 import { promptPage } from './prompt.ts'
 import { protocolsPage } from './protocols.ts'
-import { scenarioCommandsPage } from './scenarioCommands.ts'
+import { scenarioLanguagePage } from './scenarioLanguage.ts'
 
 const PAGES = {
   commands: commandsPage,
-  'scenario-commands': scenarioCommandsPage,
+  'scenario-language': scenarioLanguagePage,
   prompt: promptPage,
   protocols: protocolsPage,
   library: libraryPage,

@@ -1,7 +1,6 @@
 /** Finds the code that a text continues, and plays it on the screen's thread, for completions and hints. */
 import { attempt } from '../../../../src/core/base/errors.ts'
-import { translateLine } from '../../../../src/core/scenario/prompt/translateLine.ts'
-import { effectOf, findCommand, type Session } from '../../../../src/core/scenario/session.ts'
+import { effectOf, type Session } from '../../../../src/core/scenario/session.ts'
 import type { Lesson, ScenarioCell } from '../../../../src/lessons/format/lesson.ts'
 import { cellsInEffect } from '../../../../src/lessons/notebook/cellsInEffect.ts'
 import { newSession, SESSION_INPUT } from '../../../course/kernels/newSession.ts'
@@ -47,16 +46,9 @@ export class SessionCache {
     const earlier = continues ? this.#session : null
     const session = earlier?.copy() ?? newSession()
     for (const line of lines.slice(earlier === null ? 0 : this.#lines.length))
-      attempt(() => playLine(session, line), null)
+      if (effectOf(line, session) === 'changes') attempt(() => session.execute(line), null)
     this.#lines = lines
     this.#session = session
     return session
   }
-}
-
-function playLine(session: Session, line: string): void {
-  const isCommand = findCommand(session.commands, line.trim().split(/\s/, 1)[0]!) !== undefined
-  const commands = isCommand ? [line] : (translateLine(session, line)?.commands ?? [])
-  for (const command of commands)
-    if (effectOf(command, session.commands) === 'changes') session.execute(command)
 }

@@ -39,6 +39,8 @@ export interface Scene {
   readonly messages: readonly SceneMessage[]
   /** The links that a partition has cut. Both ends are nodes. */
   readonly cuts: readonly SceneCut[]
+  /** The slow links, as `from>to`, grouped by their extra delay. */
+  readonly slow?: readonly { readonly links: readonly string[]; readonly ms: number }[]
   /** Set in a figure, from its first violation on, unless its votes, spans or tree mark that. */
   readonly isViolated?: true
   /** The rounds so far, in a figure whose picture is `quorums`. */

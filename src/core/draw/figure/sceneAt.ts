@@ -14,9 +14,10 @@ import type {
 } from '../../base/views/scene.ts'
 import type { Body } from '../../node/node.ts'
 import { fateOf, messageDetails } from '../../world/clusterDetails.ts'
+import { groupSlowLinks, isCut } from '../../world/faults/links.ts'
 import type { Model } from '../../world/model.ts'
 import { lostMessages } from '../../world/stepEffects.ts'
-import { linkText, type World } from '../../world/world.ts'
+import type { World } from '../../world/world.ts'
 import { messageLabel } from '../labels.ts'
 import { chronicleAt, type Trace } from '../live/chronicle.ts'
 import { liveViewOf, withClocks } from '../live/liveViewOf.ts'
@@ -40,6 +41,7 @@ export function sceneAt(trace: Trace, at: number, view: LiveView = liveViewOf(tr
     clients: clientsOf(trace.model, world),
     messages: messages.slice(0, MAX.messages).map((one) => withEntries(one, trace, at)),
     cuts: cutsOf(trace.model, world),
+    ...(world.slow && { slow: groupSlowLinks(world) }),
   }
 }
 
@@ -173,12 +175,11 @@ function droppedMessages(trace: Trace, at: number): SceneMessage[] {
   })
 }
 
-function cutsOf({ cluster: { names } }: Model, { cut }: World): SceneCut[] {
-  const links = new Set(cut)
+function cutsOf({ cluster: { names } }: Model, state: World): SceneCut[] {
   return names.flatMap((from, a) =>
     names.flatMap((to, b) => {
-      if (!links.has(linkText(from, to))) return []
-      const isOneWay = !links.has(linkText(to, from))
+      if (!isCut(state, from, to)) return []
+      const isOneWay = !isCut(state, to, from)
       // A link that is cut in both directions is listed once.
       return isOneWay || a < b ? [{ from, to, isOneWay }] : []
     }),

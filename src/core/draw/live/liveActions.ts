@@ -4,8 +4,9 @@ import type { Body } from '../../node/node.ts'
 import { randomRequests } from '../../run/fuzz/swarm.ts'
 import { type Choice, linksBetween } from '../../world/choice.ts'
 import { clusterIn } from '../../world/clusterDetails.ts'
+import { isPartitioned } from '../../world/faults/links.ts'
+import { oneWayLinks } from '../../world/faults/oneWay.ts'
 import type { Model } from '../../world/model.ts'
-import { oneWayLinks } from '../../world/oneWay.ts'
 import { isPowerMove, movesOn, possibleMoves } from '../../world/possibleMoves.ts'
 import type { World } from '../../world/world.ts'
 import { leadersOf, pictureOf } from '../clusterView.ts'
@@ -38,7 +39,7 @@ function toggleCut(
   state: World,
   linksOf: (minority: readonly string[], others: readonly string[]) => readonly string[],
 ): Choice | string {
-  if (state.cut.length > 0) return { kind: 'heal' }
+  if (isPartitioned(state)) return { kind: 'heal' }
   const { names } = model.cluster
   if (names.length < 2) return 'A partition needs at least two nodes.'
   const order = [...new Set([...leadersOf(model, state).slice(0, 1), ...names])]

@@ -2,10 +2,11 @@
 import type { LiveNode, LiveValue, LiveView } from '../../base/views/liveView.ts'
 import type { Tone } from '../../base/views/view.ts'
 import { type NodeDetails, nodeDetails } from '../../world/clusterDetails.ts'
+import { oneWayOf, oneWayText } from '../../world/faults/oneWay.ts'
 import type { Model } from '../../world/model.ts'
-import { oneWayOf, oneWayText } from '../../world/oneWay.ts'
 import { localUs, type NodeSlot, trueSpanUs, type World } from '../../world/world.ts'
 import { clusterViewOf, pictureOf, ringOf } from '../clusterView.ts'
+import { describeNetwork } from '../networkNotes.ts'
 import { observerOf } from '../observed/observedTiles.ts'
 import { splitStatus } from './statusGrammar.ts'
 
@@ -70,7 +71,11 @@ export function liveNodes(
       ...node,
       side: oneWay.from.includes(node.name) ? blockedSide : 1 - blockedSide,
     })),
-    notes: [oneWayText(oneWay), ...declared.flatMap(({ problem }) => problem ?? [])],
+    notes: [
+      oneWayText(oneWay),
+      ...describeNetwork(state),
+      ...declared.flatMap(({ problem }) => problem ?? []),
+    ],
     ring,
     blockedSide,
   }

@@ -10,10 +10,12 @@ import {
 } from '../../base/text/localizableText.ts'
 import type { LaneSpan } from '../../base/views/statePicture.ts'
 import type { Body } from '../../node/node.ts'
-import { oneWayOf, oneWayText } from '../../world/oneWay.ts'
+import { isPartitioned } from '../../world/faults/links.ts'
+import { oneWayOf, oneWayText } from '../../world/faults/oneWay.ts'
 import { localUs, trueSpanUs, type World } from '../../world/world.ts'
 import { clusterViewOf, pictureOf } from '../clusterView.ts'
 import { givenWords, messageLabel } from '../labels.ts'
+import { describeSlowLinks } from '../networkNotes.ts'
 import { callDeclaration, type RecordedRun, snapshotOf } from './recordedRun.ts'
 
 /** A position in a run. A deadline that passes between two steps has a fractional `step`. */
@@ -105,7 +107,8 @@ function conditionsAt({ model, worlds }: RecordedRun, step: number): Condition[]
       ...(state.nodes[name]!.paused ? [lasting(name, 'fault', label('paused'))] : []),
     ]
   })
-  if (state.cut.length === 0) return own
+  own.push(...describeSlowLinks(state).map((text) => lasting('network', 'fault', text)))
+  if (!isPartitioned(state)) return own
   const oneWay = oneWayOf(state.cut)
   if (oneWay !== null) return [...own, lasting('network', 'fault', prose(oneWayText(oneWay)))]
   const sides = [...Map.groupBy(nodes, ({ side }) => side).values()].map((side) =>

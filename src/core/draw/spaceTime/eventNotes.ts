@@ -5,6 +5,7 @@ import type { Arrow, Note } from '../../base/views/spaceTime.ts'
 import type { TimelineRow } from '../../base/views/view.ts'
 import { actorOf } from '../../world/actors.ts'
 import type { StepRecord } from '../../world/draft.ts'
+import { hasFaultyLink } from '../../world/faults/links.ts'
 import type { World } from '../../world/world.ts'
 import type { Trace } from '../live/chronicle.ts'
 import { withPicks } from '../timeline/forScreen.ts'
@@ -74,8 +75,8 @@ function isWorthNoting(event: Event, drawn: Drawn): boolean {
   return !event.hasLaterEffect && !repeatsValue(what.text, valuesAt(event, drawn))
 }
 
-function hasFaults({ nodes, cut }: World): boolean {
-  return cut.length > 0 || Object.values(nodes).some(({ up, paused }) => !up || paused)
+function hasFaults(state: World): boolean {
+  return hasFaultyLink(state) || Object.values(state.nodes).some(({ up, paused }) => !up || paused)
 }
 
 function hasVisibleEffect(event: Event, drawn: Drawn): boolean {

@@ -1,4 +1,5 @@
 /** The property that a transaction's effects are invisible until it is decided. */
+
 import { property } from '../../world/property.ts'
 
 /**
@@ -13,7 +14,8 @@ export const noneVisible = property<{ readonly decided: readonly string[]; reado
     if (fold.early !== null) return fold
     if (seen.kind === 'output' && seen.body.type === 'decide') {
       const tx = String(seen.body['tx'])
-      return fold.decided.includes(tx) ? fold : { ...fold, decided: [...fold.decided, tx].sort() }
+      const at = fold.decided.findLastIndex((other) => other < tx) + 1
+      return fold.decided[at] === tx ? fold : { ...fold, decided: fold.decided.toSpliced(at, 0, tx) }
     }
     if (seen.kind !== 'return' || seen.body.type !== 'read_ok' || seen.body['tx'] === null) return fold
     const tx = String(seen.body['tx'])

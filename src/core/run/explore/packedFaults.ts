@@ -2,6 +2,7 @@
 import type { Body } from '../../node/node.ts'
 import { corruptionsOf } from '../../world/budgets.ts'
 import { splitsOf } from '../../world/choices.ts'
+import { isPartitioned } from '../../world/faults/links.ts'
 import { type ChoiceLog, PLAIN_PATH, type Visit } from './choiceLog.ts'
 import type { PackedStates } from './packedStates.ts'
 import type { Row } from './rows.ts'
@@ -136,7 +137,7 @@ export class PackedFaults {
   partitions(row: Row, visit: Visit): void {
     const { worlds } = this
     const phase = worlds.phaseOf(row)
-    if (phase.cut.length > 0) return
+    if (isPartitioned(phase)) return
     for (const links of this.splits) {
       const next = worlds.copy(row)
       worlds.setPhase(next, { ...phase, cut: links })
@@ -149,7 +150,7 @@ export class PackedFaults {
   heals(row: Row, visit: Visit): void {
     const { worlds } = this
     const phase = worlds.phaseOf(row)
-    if (phase.cut.length === 0) return
+    if (!isPartitioned(phase)) return
     const next = worlds.copy(row)
     worlds.setPhase(next, { ...phase, cut: [] })
     this.choiceLog.note('heal', 0, 0, PLAIN_PATH)

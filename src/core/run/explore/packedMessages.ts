@@ -2,7 +2,8 @@
 import { lowerBound } from '../../base/collections.ts'
 import type { Event } from '../../node/node.ts'
 import type { Parcel } from '../../world/choice.ts'
-import { linkText, placedText } from '../../world/world.ts'
+import { linkText } from '../../world/faults/links.ts'
+import { placedText } from '../../world/world.ts'
 import { Interner } from '../intern.ts'
 import { Pairs } from './pairs.ts'
 

@@ -27,7 +27,7 @@ export function shrinkableValues(model: Model, choice: Choice, nowUs: number): r
     case 'restart':
       return inHandlerPath(choice)
     case 'crash':
-      return choice.disk === 'cache' ? [] : [plain(choice.disk, (disk) => ({ ...choice, disk }))]
+      return typeof choice.disk === 'string' ? [] : [plain(choice.disk, (disk) => ({ ...choice, disk }))]
     case 'delay':
       return [inMicros(choice.byUs, (byUs) => ({ ...choice, byUs }))]
     case 'clock':
@@ -44,6 +44,8 @@ export function shrinkableValues(model: Model, choice: Choice, nowUs: number): r
     case 'drop':
     case 'duplicate':
     case 'cut':
+    case 'slow':
+    case 'arm':
     case 'heal':
     case 'corrupt':
     case 'traitor':

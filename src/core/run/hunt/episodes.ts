@@ -1,7 +1,7 @@
 /** The ways in which an episode divides a cluster. */
 import type { RandomStream } from '../../base/random.ts'
 import { linksBetween } from '../../world/choice.ts'
-import { linkText } from '../../world/world.ts'
+import { linkText } from '../../world/faults/links.ts'
 import type { LiveCluster } from './liveCluster.ts'
 
 /**

@@ -3,8 +3,8 @@
 import { type RandomStream, randomStream } from '../../base/random.ts'
 import { type Choice, linksBetween } from '../../world/choice.ts'
 import type { FaultLimit } from '../../world/choiceKinds.ts'
+import { oneWayLinks } from '../../world/faults/oneWay.ts'
 import type { Model } from '../../world/model.ts'
-import { oneWayLinks } from '../../world/oneWay.ts'
 import type { Strategy } from '../../world/strategies.ts'
 
 /**

@@ -2,8 +2,9 @@
 import { randomStream } from '../../base/random.ts'
 import { type Choice, parcelOf } from '../../world/choice.ts'
 import type { StepRecord } from '../../world/draft.ts'
+import { linkText } from '../../world/faults/links.ts'
 import type { Model } from '../../world/model.ts'
-import { type Envelope, linkText } from '../../world/world.ts'
+import type { Envelope } from '../../world/world.ts'
 
 /**
  * Returns a function that lists the delays and late deliveries that follow a step. For each type of message, up to two

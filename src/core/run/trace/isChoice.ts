@@ -16,6 +16,7 @@ export function isChoice(value: unknown): value is Choice {
 
 const KIND = v.looseObject({ kind: v.string() })
 const name = v.string()
+const nameOrNull = v.nullable(name)
 const integer = v.pipe(v.number(), v.integer())
 const count = v.pipe(integer, v.minValue(0))
 const body = v.looseObject({ type: v.string() })
@@ -38,13 +39,31 @@ const FIELDS: { readonly [type in FieldType]: v.GenericSchema } = {
   count,
   integer,
   json: v.custom((value) => value !== undefined),
-  disk: v.union([count, v.literal('cache')]),
+  disk: v.union([count, v.picklist(['cache', 'lost'])]),
   body,
   bodyOrNull: v.nullable(body),
   message,
   messageOrNull: v.nullable(message),
   rateOrNull: v.nullable(rate),
   optionalRates: v.optional(objectOf(rate)),
+  optionalNames: v.optional(v.array(name)),
+  choiceOrNull: v.nullable(v.custom((value) => v.is(KIND, value) && value.kind !== 'arm' && isChoice(value))),
+  optionalHarm: v.optional(
+    v.variant('kind', [
+      v.object({ kind: v.literal('duplicate') }),
+      v.object({ kind: v.literal('delay'), byUs: count }),
+    ]),
+  ),
+  trigger: v.variant('when', [
+    v.object({ when: v.literal('at'), atUs: count }),
+    v.object({
+      when: v.picklist(['after', 'before']),
+      word: nameOrNull,
+      node: nameOrNull,
+      from: nameOrNull,
+      to: nameOrNull,
+    }),
+  ]),
   picksByNode: objectOf(v.array(count)),
 }
 

@@ -143,4 +143,6 @@ const FILE_FIELDS = {
   why: v.nullable(v.string()),
   timeline: v.string(),
   worlds: v.array(v.string()),
-} satisfies { readonly [field in keyof Omit<StoryFile, 'schemaVersion' | 'inNotebook'>]-?: v.GenericSchema }
+} satisfies {
+  readonly [field in keyof Omit<StoryFile, 'schemaVersion' | 'inNotebook' | 'lines'>]-?: v.GenericSchema
+}

@@ -3,8 +3,11 @@
 import { catchError } from '../../base/errors.ts'
 import { sentence } from '../../base/text/localizableText.ts'
 import { linesView, toned } from '../../base/views/view.ts'
-import { storyOf, TokenProblem } from '../../run/trace/token.ts'
+import { storyOf, TokenProblem, tokenOf } from '../../run/trace/token.ts'
+import { listLines, REPLACES_RUN, REWINDS } from '../lines/script.ts'
+import { spellRun } from '../lines/spellRun.ts'
 import { ScenarioProblem, type Word } from '../problem.ts'
+import { describeSteps } from '../prompt/describeSteps.ts'
 import { changedSince, keep, replayRun } from '../replayRun.ts'
 import { type Command, NOTHING, type Result, type Session } from '../session.ts'
 import { countOf, endOf, oneOf } from '../words.ts'
@@ -14,10 +17,11 @@ export const save: Command = {
   usage: 'save NAME',
   says: 'Saves the run so far under a name. Use load to restore it.',
   details: [
-    "A search doesn't advance the run, so `save` doesn't keep its counterexample. To keep that, first pass the counterexample's token to `replay`.",
+    "A search doesn't advance the run, so `save` doesn't keep its counterexample. To keep that, first type `replay`.",
   ],
   example: 'save before-crash',
   savesRun: true,
+  lineEffect: 'none',
   reads: () => 1,
   run(session, words) {
     const name = nameOf(words, 'save')
@@ -29,6 +33,7 @@ export const save: Command = {
 
 export const load: Command = {
   name: 'load',
+  lineEffect: 'starts',
   usage: 'load NAME',
   says: 'Restores a saved run. This discards the current run, so save it first if you need it.',
   example: 'load before-crash',
@@ -41,13 +46,15 @@ export const load: Command = {
     const savedRun = session.saved.get(name)!
     const stopped = replayRun(session, savedRun)
     if (stopped !== null) throw new ScenarioProblem(words[0]!.column, stopped)
-    return { ...NOTHING, note: `${name}: ${session.current.origin.program}, ${positionText(session)}` }
+    const note = `${name}: ${session.current.origin.program}, ${positionText(session)}`
+    return { ...NOTHING, note, repeatedAs: `replay ${tokenOf(savedRun)}` }
   },
   complete: (session, before) => (before.length === 0 ? [...session.saved.keys()] : []),
 }
 
 export const branch: Command = {
   name: 'branch',
+  lineEffect: 'rewinds',
   usage: 'branch NAME [STEP]',
   says: 'Saves the run under a name and rewinds to a step (by default the last), so that you can try a different schedule.',
   example: 'branch blocked 4',
@@ -68,17 +75,14 @@ export const branch: Command = {
 
 export const replay: Command = {
   name: 'replay',
-  usage: 'replay TOKEN',
-  says: 'Replays the trace in a token as far as possible, and makes its cluster the current one.',
+  lineEffect: 'starts',
+  usage: 'replay [TOKEN]',
+  says: 'Replays the trace in a token as far as possible, and makes its cluster the current one. Without a token, it enters the counterexample that the last search of this cluster has found.',
   example: 'replay sb1...',
   reads: () => 1,
   run(session, words): Result {
     const [token] = words
-    if (token === undefined)
-      throw new ScenarioProblem(
-        'replay '.length,
-        'expected a token; explore and fuzz print one for each counterexample',
-      )
+    if (token === undefined) return enterCounterexample(session)
     const trace = traceAt(token)
     if (trace.program.startsWith('exercise:'))
       throw new ScenarioProblem(
@@ -96,6 +100,25 @@ export const replay: Command = {
     }
   },
   complete: () => [],
+}
+
+function enterCounterexample(session: Session): Result {
+  const { found, run } = session
+  if (found === null || found.model !== run?.model)
+    throw new ScenarioProblem(
+      0,
+      sentence`no search has found a counterexample in this cluster; type find, or give a token`,
+    )
+  const { token, property } = found.counterexample
+  const commands = spellRun(session, token, property)
+  for (const line of commands) session.execute(line)
+  const isContinued = !REPLACES_RUN.test(commands[0] ?? '') && !REWINDS.test(commands[0] ?? '')
+  const from = isContinued ? listLines(session.script).at(-commands.length)?.from : 0
+  return {
+    ...NOTHING,
+    answer: linesView(...describeSteps(session, commands.length > 0 ? (from ?? 0) : 0)),
+    commands,
+  }
 }
 
 function traceAt(token: Word) {

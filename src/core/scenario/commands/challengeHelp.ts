@@ -1,16 +1,16 @@
 /**
- * The `hint`, `solution` and `reset` commands. A puzzle's board handles them itself, so here they only
- * provide help.
+ * What a challenge adds to the language, and what it takes away. A puzzle's board handles `hint` and `solution`
+ * itself, so here they only provide help.
  */
 
 import { sentence } from '../../base/text/localizableText.ts'
 import type { View } from '../../base/views/view.ts'
 import { ScenarioProblem } from '../problem.ts'
-import type { Command } from '../session.ts'
+import { selectCommand } from '../selectCommand.ts'
+import type { Command, Result, Session } from '../session.ts'
 
 export const hint = challengeCommand('hint', 'In a challenge, shows the next hint.')
 export const solution = challengeCommand('solution', 'In a challenge, shows a solution and lets you move on.')
-export const reset = challengeCommand('reset', 'In a challenge, discards your moves and starts over.')
 
 /** The output of `help` in a challenge. */
 export const CHALLENGE_HELP: View = {
@@ -27,6 +27,19 @@ export const CHALLENGE_HELP: View = {
       ['help all', 'Lists every command.'],
     ] as const
   ).map(([moves, says]) => [{ text: moves, tone: 'strong' }, { text: says }]),
+}
+
+/** These would choose many steps at once, or change the puzzle. */
+const SHORTCUTS = ['VERB', 'NAME=VALUE', 'send', 'break', 'fix', 'find', 'undo']
+
+/** Executes a line of a challenge, whose point is to choose each step. */
+export function executeMove(session: Session, line: string): Result {
+  const { command, keyword } = selectCommand<Session, Command>(session, line) ?? {}
+  if (keyword === undefined || !SHORTCUTS.includes(command!.name)) return session.execute(line)
+  throw new ScenarioProblem(
+    keyword.column,
+    sentence`a challenge has no "${keyword.text}", because you choose each step; type help for the moves`,
+  )
 }
 
 function challengeCommand(name: string, says: string): Command {

@@ -23,11 +23,12 @@ import { checkCautions, defaultSearchCautions, namedSearchCautions } from '../ca
 import { describeSpentTimeouts } from '../designNotes.ts'
 import { verdictSoFar } from '../judgeSoFar.ts'
 import { ScenarioProblem, type Word } from '../problem.ts'
+import { checkQuickly } from '../prompt/verdict.ts'
 import { keep } from '../replayRun.ts'
 import { type Command, noted, type Result, type Session } from '../session.ts'
 import { notesOfBudgets, notesOfChecks, notesOfPasses, notesOfRestarts } from '../strictNotes.ts'
 import { notesOfTime, unhandledNotes, untestedField } from '../untested.ts'
-import { positional } from '../warnings.ts'
+import { positional, surplusProblem } from '../warnings.ts'
 import { withholdPasses, withholdRunPasses } from '../withholdPasses.ts'
 import { countOf, endOf, nearest, oneOf, setting } from '../words.ts'
 import { BUDGET_WORDS, budgetNote, checkByzantineSettings, readBudget, withBudgetErrors } from './budgets.ts'
@@ -47,11 +48,17 @@ const VERDICT_CELLS = {
 
 export const check: Command = {
   name: 'check',
+  aliases: ['verify'],
   effect: 'checks',
-  usage: 'check [PROPERTY...]',
+  takesExpectation: true,
+  usage: 'check [PROPERTY... | quick] [expect=violated]',
   says: 'Checks the named properties against the run so far. By default, checks all properties of the protocol.',
   example: 'check AC1',
+  shorthands: '"check quick" answers in one line, and leaves out any property that needs a long search.',
   run(session, words) {
+    const isQuick = words[0]?.text === 'quick' && !propertyNames(session).includes('quick')
+    if (isQuick && words[1] !== undefined) throw surplusProblem(words[1], check.usage)
+    if (isQuick) return checkQuickly(session.current)
     const properties = propertiesOf(session, words)
     const judged = properties.map((property) => verdictSoFar(session.current, property))
     const notes = notesOfChecks(session.current, judged)
@@ -80,7 +87,10 @@ export const check: Command = {
       verdicts: verdicts.map(({ property, kind }) => ({ property, kind, steps: null })),
     }
   },
-  complete: (session, before) => propertyNames(session).filter((name) => !before.includes(name)),
+  complete: (session, before) => [
+    ...propertyNames(session).filter((name) => !before.includes(name)),
+    before.length === 0 ? 'quick' : 'expect=violated',
+  ],
 }
 
 /** Accounts for the properties that have no row. */
@@ -95,6 +105,7 @@ function otherProperties(unlisted: readonly string[], unchecked: readonly string
 export const explore: Command = {
   name: 'explore',
   effect: 'searches',
+  takesExpectation: true,
   usage:
     'explore PROPERTY... [crashes=N] [drops=N|any] [dups=N] [timeouts=N|any] [may-crash=NODE,...] [process-crashes=N] [partitions=N] [pauses=N] [corruptions=N] [byzantine=N|NODE,...] [lies=N] [ticks=N] [tick=MS] [drift=N/M] [clock-steps=N] [clock-step=MS] [bad-clocks=NODE,...] [depth=N] [states=N]',
   says: 'Explores every schedule from the current state, within the fault budgets, and shows a shortest counterexample if a property is violated.',
@@ -131,9 +142,8 @@ export const explore: Command = {
     'Without a property, it checks the safety properties. symmetry=yes counts states that differ only by a renaming of interchangeable nodes as one. With show=votes, show=spans, show=tree, show=log or show=state, it also draws that picture of the counterexample. show=levels counts the states that it finds after each number of steps.',
   run(session, words) {
     const { model, budgets } = session.current
-    const safety = defaultProperties(model).filter(({ judge }) => judge.kind === 'always')
-    const usesDefault = positional(words).length === 0 && safety.length > 0
-    const properties = usesDefault ? safety.map(({ name }) => name) : requestedProperties(session, words)
+    const usesDefault = positional(words).length === 0
+    const properties = requestedProperties(session, words)
     const options = readOptions(session, words, budgets)
     const shown = words.map(setting).findLast((set) => set?.name === 'show')
     const isCounting = shown?.value.text === 'levels'
@@ -308,13 +318,27 @@ export function propertiesOf(session: Session, words: readonly Word[]): readonly
   const { model } = session.current
   if (words.length === 0) return defaultProperties(model)
   const names = propertyNames(session)
-  return words.map((word) => model.properties[names.indexOf(oneOf(word, names, 'property'))]!)
+  return words.map(
+    (word) => model.properties[names.indexOf(findProperty(names, word) ?? oneOf(word, names, 'property'))]!,
+  )
 }
 
-/** Returns the property names among a search's arguments. Throws `ScenarioProblem` if there are none. */
+/** Finds a property by its name in any case, or by the first four or more letters of only one. */
+function findProperty(names: readonly string[], { text }: Word): string | undefined {
+  const word = text.toLowerCase()
+  const same = names.filter((name) => name.toLowerCase() === word)
+  const matches =
+    same.length > 0 ? same : names.filter((name) => word.length > 3 && name.toLowerCase().startsWith(word))
+  return matches.length === 1 ? matches[0] : undefined
+}
+
+/** Returns the property names among a search's arguments, or else the safety properties. Throws `ScenarioProblem` if there are none. */
 export function requestedProperties(session: Session, words: readonly Word[]): readonly string[] {
   const names = positional(words)
   if (names.length > 0) return propertiesOf(session, names).map((property) => property.name)
+  const usual = defaultProperties(session.current.model)
+  const kind = ['always', 'atRest'].find((one) => usual.some(({ judge }) => judge.kind === one))
+  if (kind !== undefined) return usual.filter(({ judge }) => judge.kind === kind).map(({ name }) => name)
   const known = propertyNames(session)
   throw new ScenarioProblem(
     endOf(words),

@@ -1,6 +1,7 @@
 /** The `client` command, which gives a client a list of requests to send one at a time. */
 import { sentence } from '../../base/text/localizableText.ts'
 import { requestBody } from '../../world/protocol.ts'
+import { findNode } from '../nodeNames.ts'
 import { ScenarioProblem, type Word } from '../problem.ts'
 import { createCluster } from '../replayRun.ts'
 import { type Command, NOTHING, type Session } from '../session.ts'
@@ -49,7 +50,10 @@ export const client: Command = {
 
 function parseRequest(session: Session, [to, type, ...fields]: readonly Word[], end: number) {
   const { model } = session.current
-  const node = oneOf(to, model.cluster.names, 'node', end)
+  const node =
+    to === undefined
+      ? oneOf(to, model.cluster.names, 'node', end)
+      : (findNode(session.current, to.text) ?? oneOf(to, model.cluster.names, 'node'))
   const kind = oneOf(type, Object.keys(model.protocol.requests ?? {}), 'request', end)
   const defaults = model.protocol.requests![kind]!.fields
   const given = fields.map((word) => {

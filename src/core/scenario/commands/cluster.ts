@@ -2,6 +2,7 @@
 
 import { currentSetting } from '../../../migrations/scenario/formerWords.ts'
 import type { Json } from '../../base/canonical.ts'
+import { ownValue } from '../../base/ownValue.ts'
 import { data, joined, prose, sentence } from '../../base/text/localizableText.ts'
 import type { Budgets } from '../../world/budgets.ts'
 import { type ModelOptions, type Protocol, type RuleOverride, TIMINGS, WIRES } from '../../world/model.ts'
@@ -22,14 +23,22 @@ export const CLUSTER_WORDS: readonly string[] = [
   'forced-write',
 ]
 
+export const PROTOCOL_ALIASES: { readonly [word: string]: string } = {
+  raft: 'raft-kv',
+  '2pc': 'two-phase-commit',
+  '3pc': 'three-phase-commit',
+}
+
 export const cluster: Command = {
   name: 'cluster',
+  lineEffect: 'starts',
   usage:
     'cluster PROTOCOL [NODE...] [parameter=VALUE...] [NODE.parameter=VALUE...] [rule.NAME=OTHER...] [seed=N] [network=bag|set|fifo] [disk=lose-all|prefix|subset] [signatures=tags|ed25519] [delay=MS..MS] [forced-write=MS]',
   says: 'Starts a new cluster, replacing the current one.',
   example: 'cluster two-phase-commit tm rm1 rm2 votes=any',
   manualEntries: {
-    'NODE...': "The names of the nodes, which also set the cluster's size. Default: the protocol's own.",
+    'NODE...':
+      "The names of the nodes, which also set the cluster's size. Default: the protocol's own. If those are numbered alike, a count will do, as in `cluster raft 5` or `nodes=5`.",
     'parameter=VALUE': "Sets one of the protocol's parameters, which `help PROTOCOL` lists.",
     'NODE.parameter=VALUE': 'Sets it for one node, as in `rm2.votes=no`.',
     'rule.NAME=OTHER': 'Replaces a rule with one of its faulty variants, as in `rule.isNew=always`.',
@@ -60,10 +69,11 @@ export const cluster: Command = {
     const settings: Setting[] = []
     for (const word of words.slice(1)) {
       const set = setting(word)
-      if (set === null) {
-        names.push(nodeName(word))
-        continue
-      }
+      const isSize =
+        set === null ? /^\d+$/.test(word.text) : set.name === 'nodes' && !protocol.params?.['nodes']
+      if (isSize) names.push(...numberNodes(protocol, set?.value ?? word))
+      else if (set === null) names.push(nodeName(word))
+      if (isSize || set === null) continue
       const { name, value } = set
       if (name.startsWith('rule.')) rules.push(findRule(session, protocol, name.slice(5), value, word))
       else if (name.includes('.')) {
@@ -199,11 +209,18 @@ function parameter(name: string, defaultValue: Json, text: string, word: Word): 
 
 function nodeName(word: Word): string {
   if (/^[A-Za-z][A-Za-z0-9_-]*$/.test(word.text)) return word.text
-  if (/^\d+$/.test(word.text)) throw sizeProblem(word)
   throw new ScenarioProblem(
     word.column,
     sentence`a node name consists of letters, digits, "-" and "_", such as n1; found "${word.text}"`,
   )
+}
+
+/** Reads `cluster raft 5` as five nodes, if the protocol numbers all of its nodes alike. */
+function numberNodes({ cluster }: Protocol, word: Word): string[] {
+  const [, prefix, first] = /^(\D+)(\d)$/.exec(cluster[0] ?? '') ?? []
+  const isNumbered = prefix !== undefined && cluster.every((node) => node.startsWith(prefix))
+  if (!isNumbered || !/^[1-9]\d?$/.test(word.text)) throw sizeProblem(word)
+  return Array.from({ length: Number(word.text) }, (_, i) => `${prefix}${Number(first) + i}`)
 }
 
 function sizeProblem({ column }: Word): ScenarioProblem {
@@ -213,10 +230,23 @@ function sizeProblem({ column }: Word): ScenarioProblem {
   )
 }
 
+/** Returns the name of the protocol that a word stands for, if it stands for only one. */
+export function findProtocolName(
+  { protocols }: Pick<Session, 'protocols'>,
+  typed: string,
+): string | undefined {
+  const word = typed.toLowerCase()
+  return [typed, word, ownValue(PROTOCOL_ALIASES, word)].find((one) =>
+    protocols.some(({ name }) => name === one),
+  )
+}
+
 function findProtocol(session: Session, words: readonly Word[]): Protocol {
   const names = session.protocols.map((p) => p.name)
   const end = endOf(words) || 'cluster '.length
-  const name = oneOf(words[0], names, 'protocol', end, '; type protocols for all of them')
+  const name =
+    findProtocolName(session, words[0]?.text ?? '') ??
+    oneOf(words[0], names, 'protocol', end, '; type protocols for all of them')
   return session.protocols.find((p) => p.name === name)!
 }
 
@@ -287,7 +317,7 @@ function checkNotReserved({ name: protocol }: Protocol, name: string, word: Word
 }
 
 function unknownSetting(protocol: Protocol, name: string, word: Word): ScenarioProblem {
-  if (['nodes', 'size'].includes(name)) return sizeProblem(word)
+  if (name === 'size') return sizeProblem(word)
   if (findFaultSetting(name) !== null)
     return new ScenarioProblem(
       word.column,

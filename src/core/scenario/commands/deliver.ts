@@ -1,19 +1,20 @@
 /** The `deliver` command, which delivers messages in flight. */
 import { sentence } from '../../base/text/localizableText.ts'
 import { applyNextDue, dueInOrder } from '../../run/due.ts'
-import type { HandlerPath } from '../../world/choice.ts'
+import type { Choice, HandlerPath, Parcel } from '../../world/choice.ts'
 import { ScenarioProblem, type Word } from '../problem.ts'
 import type { Command, Result, Session } from '../session.ts'
-import { positional } from '../warnings.ts'
-import { countOf, oneOf, setting } from '../words.ts'
-import { afterSelector, ambiguityNote, completeMessage, findMessage } from './messages.ts'
-import { stepsSince, takeStep } from './note.ts'
+import { countOf, oneOf, setting, textsOf } from '../words.ts'
+import { completeMessage } from './messages.ts'
+import { stepsSince } from './note.ts'
+import { actOnMessages, SELECTOR_HELP } from './selectMessages.ts'
 
 const MAX_DELIVERIES = 1000
+const HANDLER_SETTINGS = ['crash', 'disk', 'pick']
 
 export const deliver: Command = {
   name: 'deliver',
-  usage: 'deliver all | deliver TYPE [NODE [from NODE]] [crash=EFFECTS [disk=N]] [pick=N]',
+  usage: 'deliver all | deliver MESSAGE [crash=EFFECTS [disk=N]] [pick=N]',
   says: 'Delivers one message, or all messages until none is in flight. With crash=N, the receiver crashes after N effects of its handler.',
   example: 'deliver prepare rm1 crash=2',
   manualEntries: {
@@ -23,16 +24,17 @@ export const deliver: Command = {
     'pick=N':
       "The option that the handler's `ctx.pick` returns, counted from 0. Repeat it for several calls.",
   },
-  shorthands:
-    '"deliver 2" selects a message by its number in "show moves", and "deliver TYPE from NODE" by its sender.',
-  ignores: (words) => (words[0]?.text === 'all' ? words.slice(1) : afterSelector(positional(words))),
+  shorthands: SELECTOR_HELP,
   run(session, words) {
-    if (words[0]?.text === 'all') return deliverAll(session)
-    const plain = positional(words)
-    const message = findMessage(session, plain)
-    const others = ambiguityNote(session, plain)
-    const handlerPath = readHandlerPath(words.filter((word) => setting(word) !== null))
-    return takeStep(session, { kind: 'deliver', parcel: message, ...handlerPath }, words, others)
+    const isField = (word: Word): boolean =>
+      !HANDLER_SETTINGS.includes(setting(word)!.name) &&
+      session.world.wire.some(({ body }) => Object.hasOwn(body, setting(word)!.name))
+    const others = words.filter((word) => setting(word) !== null && !isField(word))
+    const selector = words.filter((word) => !others.includes(word))
+    if (/^all(?: messages)?$/.test(textsOf(words).join(' '))) return deliverAll(session)
+    const path = readHandlerPath(others)
+    const choose = (parcel: Parcel): Choice => ({ kind: 'deliver', parcel, ...path })
+    return actOnMessages(session, { name: 'deliver', selector, others, choose })
   },
   complete: (session, before) =>
     before.length === 0 ? ['all', ...completeMessage(session, before)] : completeMessage(session, before),
@@ -48,7 +50,7 @@ function deliverAll(session: Session): Result {
     if (i === MAX_DELIVERIES)
       throw new ScenarioProblem(
         0,
-        sentence`after ${MAX_DELIVERIES} deliveries messages are still in flight: these nodes keep responding to each other; deliver them one by one, or use run`,
+        sentence`after ${MAX_DELIVERIES} deliveries messages are still in flight: these nodes keep responding to each other; use "deliver every" for those in flight now, or run`,
       )
     const { world } = session
     const messages = dueInOrder(world).filter(({ choice }) => choice.kind !== 'fire')
@@ -67,7 +69,7 @@ export function readHandlerPath(words: readonly Word[]): HandlerPath {
   const handlerPath: { picks?: number[]; crash?: { after: number; disk: number } } = {}
   for (const word of words) {
     const { name, value } = setting(word)!
-    oneOf({ text: name, column: word.column }, ['crash', 'disk', 'pick'], 'setting')
+    oneOf({ text: name, column: word.column }, HANDLER_SETTINGS, 'setting')
     if (name === 'pick') handlerPath.picks = [...(handlerPath.picks ?? []), countOf(value)]
     if (name === 'crash') handlerPath.crash = { disk: 0, ...handlerPath.crash, after: countOf(value) }
     if (name === 'disk') handlerPath.crash = { after: 0, ...handlerPath.crash, disk: countOf(value) }

@@ -5,10 +5,12 @@ import type { Verdict } from '../../base/verdict.ts'
 import type { VerdictView } from '../../base/views/view.ts'
 import { verdictView } from '../../draw/verdict.ts'
 import { dueInOrder } from '../../run/due.ts'
+import { currentViolation } from '../../run/explore/evaluateProperties.ts'
 import { DEFAULT_SEEDS, type Finding, type FuzzOptions, fuzz as fuzzModel } from '../../run/fuzz/fuzz.ts'
 import type { LostRun } from '../../run/fuzz/fuzzRuns.ts'
 import type { SwarmLimits } from '../../run/fuzz/swarm.ts'
 import type { Note } from '../../run/passNotes.ts'
+import { replay } from '../../run/replay.ts'
 import { FUZZ_STRATEGIES, type FuzzStrategy } from '../../run/simulate/faultPlan.ts'
 import type { Choice } from '../../world/choice.ts'
 import type { Tolerance } from '../../world/tolerance.ts'
@@ -45,6 +47,7 @@ const SETTINGS = [
 export const fuzz: Command = {
   name: 'fuzz',
   effect: 'searches',
+  takesExpectation: true,
   usage:
     'fuzz PROPERTY... [seeds=N] [seed=N] [loss=CHANCE] [dups=CHANCE] [inside=CHANCE] [crashes=N] [partitions=N] [pauses=N] [byzantine=N|NODE,...] [lies=CHANCE] [drift=CHANCE] [delay=TIME] [calm=TIME] [may-crash=NODE,...] [strategy=swarm|rounds] [shrink=true|false|faults] [workers=N] [tolerated=yes]',
   says: 'Simulates many random runs from the current state, each with its own faults up to these limits (0 disables a fault; inside is the probability of a crash inside a handler). After the last fault, the nodes get 5 s to recover, or the time in calm. A counterexample is shrunk before it is shown, unless shrink=false; shrink=faults removes only faults, which suits a protocol that needs accurate timeouts. With strategy=rounds, each run isolates one leader after another, which finds bugs that need several leader changes. Workers run seeds in parallel and do not affect the result.',
@@ -70,10 +73,18 @@ export const fuzz: Command = {
   details: [
     'A synchronous protocol gets none of these faults by default, and `strategy=rounds` has higher limits for crashes, partitions and pauses.',
   ],
-  run(session, words) {
+  shorthands:
+    'Without a property, it tests the safety properties under the faults that the protocol tolerates. A bare number is the number of runs.',
+  run(session, args) {
+    const words = args.map((word) =>
+      /^\d+$/.test(word.text) ? { ...word, text: `seeds=${word.text}` } : word,
+    )
     const properties = requestedProperties(session, words)
-    const { isTolerated, ...given } = { ...optionsOf(session, words), properties }
     const { model } = session.current
+    // Faults that the line asks for must not be lowered to those that the protocol tolerates.
+    const isBare = words.every((word) => ['seed', 'seeds', 'workers'].includes(setting(word)?.name ?? ''))
+    const usual = isBare && Boolean(model.protocol.tolerates?.length)
+    const { isTolerated = usual, ...given } = { ...optionsOf(session, words), properties }
     if (!isTolerated)
       return runSeries(
         session,
@@ -196,11 +207,20 @@ function viewOf(session: Session, verdict: Verdict<Choice>, findings: readonly F
   // A replay token starts from the initial state and has a single set of options. If the random run used its
   // own options, such as message delays, they can't be combined with steps that the user took earlier.
   const portable = session.current.moments.length === 0 || Object.keys(finding.options).length === 0
+  const options = portable ? finding.options : reproduces(session, finding) ? {} : null
   return verdictView(verdict, {
     model: finding.model,
     from: finding.from,
-    ...(portable && { token: session.token(finding.trace, finding.options) }),
+    ...(options && { token: session.token(finding.trace, options) }),
   })
+}
+
+/** Returns whether the counterexample violates its property under the cluster's own options too. */
+function reproduces({ current: { model }, world }: Session, { trace, property }: Finding): boolean {
+  const { worlds, stopped } = replay(model, world, trace)
+  const judged = model.properties.find(({ name }) => name === property)
+  const isSafety = judged?.judge.kind === 'always' || judged?.judge.kind === 'atRest'
+  return stopped === null && isSafety && currentViolation(model, worlds.at(-1)!, judged) !== null
 }
 
 function noteOf(

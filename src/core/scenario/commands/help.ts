@@ -5,8 +5,17 @@ import { linesView, plain, toned, type View } from '../../base/views/view.ts'
 import type { Protocol } from '../../world/model.ts'
 import { FUNCTION_NAMES, functionHelp } from '../functionHelp.ts'
 import { ScenarioProblem } from '../problem.ts'
+import { explainWord } from '../prompt/promptHelp.ts'
 import { sampleOutputs } from '../sampleOutputs.ts'
-import { type Command, findCommand, NOTHING, type Session } from '../session.ts'
+import {
+  findCommand,
+  findCommandOrAlias,
+  findFixedCommand,
+  listNamedCommands,
+  selectCommand,
+} from '../selectCommand.ts'
+import { type Command, NOTHING, type Session } from '../session.ts'
+import { listVerbs, writeUsage } from '../verbs/verbs.ts'
 import { nearest, oneOf } from '../words.ts'
 
 export const help: Command = {
@@ -17,12 +26,14 @@ export const help: Command = {
   example: 'help deliver',
   reads: () => 1,
   run(session, words) {
-    const { commands } = session
+    const commands = listNamedCommands(session.commands)
     if (words[0] === undefined || words[0].text === 'all') {
       const view: View = {
         kind: 'table',
         columns: ['command', 'does'],
-        rows: commands.map((c) => [{ text: c.name, tone: 'strong' }, { text: c.says }]),
+        rows: [...listVerbs(session).map((verb) => ({ ...verb, name: writeUsage(verb) })), ...commands].map(
+          (c) => [{ text: c.name, tone: 'strong' }, { text: c.says }],
+        ),
       }
       return {
         ...NOTHING,
@@ -30,28 +41,32 @@ export const help: Command = {
         note: 'help experiments explains trial, sweep, periods, plot, open, table and histogram, and help PROTOCOL lists its parameters',
       }
     }
-    const explained = functionHelp(words[0].text)
+    const own = findFixedCommand(commands, words[0].text) ? null : explainWord(session, words[0].text)
+    const explained = own ?? functionHelp(words[0].text)
     if (explained !== null) return { ...NOTHING, view: explained }
     const protocol = session.protocols.find(({ name }) => name === words[0]!.text)
     if (protocol !== undefined && findCommand(commands, protocol.name) === undefined)
       return { ...NOTHING, view: protocolHelp(session, protocol) }
     const names = commands.map((c) => c.name)
+    const named =
+      findCommandOrAlias(commands, words[0].text) ??
+      selectCommand<Session, Command>(session, words[0].text)?.command
     const near = nearest(words[0].text, [...names, ...session.protocols.map(({ name }) => name)])
-    if (near !== null && !names.includes(near) && findCommand(commands, words[0].text) === undefined)
+    if (near !== null && !names.includes(near) && named === undefined)
       throw new ScenarioProblem(
         words[0].column,
         sentence`no command or protocol is called "${words[0].text}"`,
         near,
       )
-    const command =
-      findCommand(commands, words[0].text) ?? findCommand(commands, oneOf(words[0], names, 'command'))!
+    const command = named ?? findCommand(commands, oneOf(words[0], names, 'command'))!
     const view = linesView(command.usage, command.says, `for example: ${command.example}`)
     return { ...NOTHING, view, note: command.shorthands ?? null }
   },
   complete: (session, before) =>
     before.length === 0
       ? [
-          ...session.commands.map((c) => c.name),
+          ...listVerbs(session).map(({ name }) => name),
+          ...listNamedCommands(session.commands).map((c) => c.name),
           'experiments',
           ...FUNCTION_NAMES,
           ...session.protocols.map(({ name }) => name),

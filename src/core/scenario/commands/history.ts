@@ -15,6 +15,7 @@ const OPERATIONS = ['read', 'write', 'txn']
 
 export const history: Command = {
   name: 'history',
+  lineEffect: 'none',
   usage:
     'history | history CLIENT read [KEY]|write [KEY=]VALUE|txn STEP... [ok [VALUE]|fail|info] | history CLIENT ok [VALUE]|fail|info',
   says: 'Builds a history by hand, one invocation or response at a time. Without arguments, starts a new history. An outcome on the same line completes the operation immediately. Use "judge" to check the history.',

@@ -21,6 +21,7 @@ const TONES = { held: 'good', broken: 'bad', gaveUp: 'warn' } as const
 export const judge: Command = {
   name: 'judge',
   effect: 'checks',
+  takesExpectation: true,
   usage: 'judge PROPERTY...',
   says: 'Shows each client operation from invocation to response, and checks the history against consistency models. Uses the history built by hand, or else the history of this run.',
   example: 'judge Linearizable SequentiallyConsistent',

@@ -1,24 +1,22 @@
 /** Writes a possible move as the scenario command that makes it. */
 import { sameCanonical } from '../../base/canonical.ts'
-import type { Choice, Parcel } from '../../world/choice.ts'
-import { sameParcel } from '../../world/draft.ts'
+import type { Choice } from '../../world/choice.ts'
 import { MOVE_KINDS } from '../../world/moveKinds.ts'
 import type { PossibleMove } from '../../world/possibleMoves.ts'
 import type { Session } from '../session.ts'
-import { matchingMessages, numberedMoves } from './messages.ts'
+import { writeFiring } from './fire.ts'
+import { numberedMoves } from './messages.ts'
+import { writeSelector } from './selectMessages.ts'
 
-/** Returns a command such as `drop vote tm from rm1`. The move must not be a variant. */
+/** Returns a command such as `drop vote to tm from rm1`. The move must not be a variant. */
 export function moveCommand(session: Session, move: PossibleMove): string {
   const row = MOVE_KINDS[move.choice.kind]
   if (row.on === null) throw new Error(`${move.choice.kind} needs further values`)
   switch (move.on) {
     case 'message':
-      return `${row.command} ${messageSelector(session, move.message)}`
-    case 'timer': {
-      const { node, timer } = move
-      if (timer.arg === null) return `${row.command} ${node} ${timer.name}`
-      return `${row.command} ${moveNumber(session, { kind: 'fire', node, timer: timer.name, arg: timer.arg })}`
-    }
+      return `${row.command} ${writeSelector(session, move.message)}`
+    case 'timer':
+      return writeFiring({ node: move.node, timer: move.timer.name, arg: move.timer.arg })
     case 'node':
       return nodeCommand(move.choice.kind, move.node, session.current.model.cluster.names)
     case 'network':
@@ -37,12 +35,4 @@ export function nodeCommand(kind: Choice['kind'], node: string, names: readonly 
 /** Returns the number that `show moves` gives a delivery or a timer, or 0 if it doesn't list it. */
 export function moveNumber(session: Session, choice: Choice): number {
   return numberedMoves(session).findIndex((move) => sameCanonical(move, choice)) + 1
-}
-
-/** Words are easier to read than a number, but they select only the first message that they match. */
-function messageSelector(session: Session, { from, to, body, op }: Parcel): string {
-  const parcel = { from, to, body, op }
-  const words = [body.type, to, 'from', from]
-  const isFirst = sameParcel(matchingMessages(session, words)[0]!, parcel)
-  return isFirst ? words.join(' ') : String(moveNumber(session, { kind: 'deliver', parcel }))
 }

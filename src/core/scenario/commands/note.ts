@@ -5,6 +5,8 @@ import { labelOf, messageLabel, outputLabel } from '../../draw/labels.ts'
 import { brief } from '../../draw/state.ts'
 import { withoutHiddenFields } from '../../node/hiddenField.ts'
 import type { Body } from '../../node/node.ts'
+import { preempt } from '../../run/due.ts'
+import { apply } from '../../world/apply.ts'
 import { bodyText, type Choice } from '../../world/choice.ts'
 import type { StepRecord } from '../../world/draft.ts'
 import type { Model } from '../../world/model.ts'
@@ -16,10 +18,13 @@ import { NOTHING, noted, type Result, type Session } from '../session.ts'
 /** The number of replies, and of outputs, that a summary of several steps lists. */
 const MAX_LISTED = 8
 
-/** Applies a choice and describes the step. A refusal points to the first of `words`. */
+/** Applies a choice, unless an armed fault comes just before it, and describes the step. A refusal points to the first of `words`. */
 export function takeStep(session: Session, choice: Choice, words: readonly Word[], remark = ''): Result {
-  const step = session.take(choice, words[0]?.column)
-  return { ...NOTHING, ...noted(joined([noteOf(session.current.model, [step]), prose(remark)], '')) }
+  const { model } = session.current
+  const tried = session.world.armed && apply(model, session.world, choice)
+  const first = tried?.kind === 'applied' ? preempt(model, session.world, tried).moment.choice : choice
+  const step = session.take(first, words[0]?.column)
+  return { ...NOTHING, ...noted(joined([noteOf(model, [step]), prose(remark)], '')) }
 }
 
 /** Returns a result that describes the steps of the run from index `from` on. */

@@ -7,7 +7,7 @@ import { requireHandler } from '../../world/strictModel.ts'
 import { ScenarioProblem } from '../problem.ts'
 import { type Command, NOTHING } from '../session.ts'
 import { endOf, fieldValue, listOrNone, oneOf, setting } from '../words.ts'
-import { nodeOf } from './faults.ts'
+import { nodeOf } from './nodeWords.ts'
 
 export const request: Command = {
   name: 'request',

@@ -11,8 +11,12 @@ import { bodyText } from '../../world/choice.ts'
 import { choices } from '../../world/choices.ts'
 import { choiceSentence } from '../../world/stepWording.ts'
 import { firstBoot } from '../firstBoot.ts'
-import { CODE_FORMS, type Command, NOTHING, type Session } from '../session.ts'
-import { oneOf } from '../words.ts'
+import type { Word } from '../problem.ts'
+import { showMessages } from '../prompt/messageList.ts'
+import { type Look, readLook } from '../prompt/readLook.ts'
+import { CODE_FORMS, type Command, NOTHING, type Result, type Session } from '../session.ts'
+import { surplusProblem } from '../warnings.ts'
+import { oneOf, textsOf } from '../words.ts'
 import { movesView } from './moves.ts'
 import { codeView, completeCode, completeVariant, variantView } from './showCode.ts'
 import {
@@ -70,10 +74,14 @@ export const show: Command = {
     'To draw a counterexample as one of these pictures, name it in the search, as in `explore show=log`.',
   ],
   shorthands: `${PICTURE_HELP} show code NAME inline prints the code as this cluster runs it, and show code NAME steps lists its steps, for Raft with the paper's numbers.`,
-  reads: (words) => pictureWords(words) ?? { timeline: 3, code: 3, flaw: 2 }[words[0]?.text ?? ''] ?? 1,
   run(session, words) {
     const topic = words[0] && { ...words[0], text: currentSetting(words[0].text) }
+    const used = pictureWords(words) ?? { timeline: 3, code: 3, flaw: 2 }[topic?.text ?? ''] ?? 1
+    const isPlain = topic === undefined || (TOPICS.includes(topic.text) && words.length <= used)
+    const looked = isPlain ? null : readLook(session, textsOf(words), TOPICS)
+    if (looked !== null) return showLook(session, looked)
     const what = topic === undefined ? 'timeline' : oneOf(topic, TOPICS, 'thing to show')
+    if (!isPlain) throw surplusProblem(words[used]!, `show ${what}`)
     session.current
     const fromMs = what === 'timeline' ? startTimeMs(words) : undefined
     if (fromMs !== undefined) return { ...NOTHING, view: session.timelineView(fromMs), fromMs }
@@ -81,9 +89,7 @@ export const show: Command = {
     if (pictureWords(words) !== null) return { ...NOTHING, view: pictureView(session, words) }
     if (what === 'code') return { ...NOTHING, view: codeView(session, words) }
     if (what === 'flaw') return { ...NOTHING, view: variantView(session, words) }
-    const lacksAt = (what === 'log' || what === 'state') && words.length > 1
-    const note = lacksAt ? `to compare points of the run, use "at", as in "show ${what} at start now"` : null
-    return { ...NOTHING, view: VIEWS[what]!(session), note }
+    return { ...NOTHING, view: VIEWS[what]!(session) }
   },
   complete(session, [what, ...rest]) {
     if (what === undefined) return TOPICS
@@ -92,6 +98,34 @@ export const show: Command = {
     if (what !== 'flaw' && what !== 'timeline') return completePicture(session, what, rest)
     return rest.length > 0 ? [] : what === 'flaw' ? completeVariant(session) : ['from']
   },
+}
+
+export const look: Command = {
+  name: 'LOOK',
+  yields: true,
+  effect: 'observes',
+  usage: 'NODE | ROLE | [NODE] VARIABLE | TOPIC',
+  says: 'Shows a node, who leads, a variable, or a topic of show. "status" is the whole cluster, and "messages" numbers the messages in flight.',
+  example: 'status',
+  accepts: (session, words) => isTopicLine(words) || readLook(session, textsOf(words), TOPICS) !== null,
+  run(session, words, keyword) {
+    const looked = readLook(session, textsOf(words), TOPICS)
+    return looked === null ? show.run(session, words, keyword) : showLook(session, looked)
+  },
+  complete: () => [],
+}
+
+/** `show` is optional before a topic with its own arguments too, as in `timeline from 20ms`. */
+function isTopicLine([first, second]: readonly Word[]): boolean {
+  return TOPICS.includes(first!.text) && ['from', 'at'].includes(second?.text ?? '')
+}
+
+/** The numbered messages are a menu, which isn't saved. */
+function showLook(session: Session, looked: Look): Result {
+  if ('view' in looked) return { ...NOTHING, view: looked.view }
+  if (looked.topic === 'network') return { ...NOTHING, view: showMessages(session), commands: [] }
+  const topic = { text: looked.topic, column: 0 }
+  return show.run(session, [topic], topic)
 }
 
 /**

@@ -35,6 +35,7 @@ const FAULT_DURATION_DIVISOR = 4
 export const simulate: Command = {
   name: 'simulate',
   effect: 'simulates',
+  takesExpectation: true,
   usage:
     'simulate [seed=N] [until=TIME] [faults=TIME] [loss=CHANCE] [dups=CHANCE] [inside=CHANCE] [crashes=N] [partitions=N] [pauses=N] [byzantine=N|NODE,...] [lies=CHANCE] [drift=CHANCE] [may-crash=NODE,...]',
   says: 'Advances the cluster by one random run, which the seed determines. Faults occur in the first half and are then repaired. If nothing is in progress, clients send the default workload, and signatures use Ed25519 unless the cluster sets another scheme.',

@@ -1,45 +1,46 @@
-/** The `run`, `step`, `fire`, `back` and `goto` commands, which move forward and backward in time. */
+/** The `run`, `step`, `back`, `goto` and `reset` commands, which move forward and backward in time. */
 import { sentence } from '../../base/text/localizableText.ts'
 import { applyNextDue } from '../../run/due.ts'
 import { playNext } from '../../run/playback.ts'
-import type { Choice } from '../../world/choice.ts'
-import { awaitableTypes, awaitedAt } from '../awaitable.ts'
+import { advance, passTime, type Scheduler, takeNextDue } from '../advance.ts'
+import { awaitableTypes, awaitedAt, countStepsUntil, findAwaited } from '../awaitable.ts'
+import { findLeader, isLeaderWord } from '../nodeNames.ts'
 import { ScenarioProblem, type Word } from '../problem.ts'
 import { type Command, NOTHING, type Result, type Session } from '../session.ts'
-import { positional } from '../warnings.ts'
-import { countOf, endOf, jsonOf, millisOf, nearest, oneOf, setting } from '../words.ts'
-import { readHandlerPath } from './deliver.ts'
-import { nodeOf, nodesWhere } from './faults.ts'
-import { isMoveNumber, moveAt } from './messages.ts'
-import { stepsSince, takeStep } from './note.ts'
+import { countOf, endOf, joinUnits, microsOf } from '../words.ts'
+import { stepsSince } from './note.ts'
 
 const DEFAULT_MS = 500
-const MAX_STEPS = 10_000
+
+const ELECTION_FILLERS = ['a', 'the', 'new', 'there', 'is', 'gets', 'has', 'been', 'elected', 'election']
 
 const RANDOM_PICKS = 'pick=random'
 
-/** Applies the next event that is due, and decides the results of its handler's `ctx.pick` calls. */
-type Scheduler = typeof playNext
-
 export const run: Command = {
   name: 'run',
+  aliases: ['wait', 'sleep', 'advance', 'continue'],
   usage: `run TIME | run until OUTPUT [within TIME] [${RANDOM_PICKS}]`,
   says: 'Advances time, delivering messages and firing timers as they become due. Stops after the given time, or at the first output of the given type.',
   shorthands:
-    'Without a time, it runs for 500ms. run until reply=TYPE stops when a client receives that reply. When a node makes a random choice, run takes the first option. Add pick=random to draw one from the seed.',
+    'Without a time, it runs for 500ms. run until reply=TYPE stops when a client receives that reply, and run until leader when a node leads. When a node makes a random choice, run takes the first option. Add pick=random to draw one from the seed.',
   example: 'run 500ms',
   ignores(all) {
-    const words = withoutRandomPicks(all)
-    return words.slice(words[0]?.text !== 'until' ? 1 : words.length === 3 ? 2 : 4)
+    const words = readRunWords(all)
+    return words.slice(words[0]?.text !== 'until' ? 1 : words[2]?.text === 'within' ? 4 : 2)
   },
-  run(session, all) {
-    const words = withoutRandomPicks(all)
-    const next = words.length < all.length ? playNext : applyNextDue
-    if (words[0]?.text === 'until') return runUntil(session, words, next)
-    const endUs = session.world.timeUs + (words[0] === undefined ? DEFAULT_MS : millisOf(words[0])) * 1000
+  run(session, all, keyword) {
+    const [time, ...rest] = readRunWords(all)
+    const next = all.some(({ text }) => text === RANDOM_PICKS) ? playNext : applyNextDue
+    if (time?.text === 'until') return runUntil(session, [time, ...rest], next)
+    // `sleep 5` means seconds to some people, and milliseconds to others.
+    if (keyword.text !== 'run' && /^[\d.]+$/.test(time?.text ?? ''))
+      throw new ScenarioProblem(
+        time!.column,
+        sentence`"${time!.text}" needs a unit: ms, s or min`,
+        `${time!.text}s`,
+      )
     const from = session.current.moments.length
-    advance(session, endUs, () => false, next)
-    if (session.world.timeUs < endUs) session.take({ kind: 'wait', untilUs: endUs })
+    passTime(session, time === undefined ? DEFAULT_MS * 1000 : microsOf(time), next)
     return stepsSince(session, from)
   },
   complete(session, before) {
@@ -52,74 +53,46 @@ export const run: Command = {
   },
 }
 
-function withoutRandomPicks(words: readonly Word[]): readonly Word[] {
-  return words.filter(({ text }) => text !== RANDOM_PICKS)
+function readRunWords(all: readonly Word[]): readonly Word[] {
+  const words = joinUnits(all.filter(({ text }) => text !== RANDOM_PICKS))
+  // In `until a new leader is elected`, only one word matters.
+  const leader = words.find(({ text }) => isLeaderWord(text))
+  const isSentence = words.slice(1).every((word) => word === leader || ELECTION_FILLERS.includes(word.text))
+  if (leader && isSentence && ['until', 'for'].includes(words[0]!.text))
+    return [{ ...words[0]!, text: 'until' }, leader]
+  const first = words.findIndex(({ text }) => !['for', 'the', 'time', 'by'].includes(text))
+  // `wait for leader` means `until`.
+  if (words[first - 1]?.text === 'for' && /^\D/.test(words[first]!.text))
+    return [{ ...words[first - 1]!, text: 'until' }, ...words.slice(first)]
+  return first < 0 ? [] : words.slice(first)
 }
 
 export const step: Command = {
   name: 'step',
-  usage: 'step [N] | step over',
-  says: 'Executes the next event that is due, or the next N. "step over" executes all events that are due at that instant.',
+  aliases: ['tick', 'next'],
+  usage: 'step [N] | step over | step until TYPE',
+  says: 'Executes the next event that is due, or the next N. "step over" executes all events that are due at that instant, and "step until" stops once a message of that type has been sent.',
   example: 'step',
-  reads: () => 1,
-  run(session, words) {
+  reads: (words) => (words[0]?.text === 'until' ? 2 : 1),
+  run(session, words, keyword) {
     if (words[0]?.text === 'over') return stepOver(session)
+    if (words[0]?.text === 'until') return stepUntil(session, words)
+    if (keyword.text === 'tick' && words[0] !== undefined)
+      throw new ScenarioProblem(
+        words[0].column,
+        sentence`a tick could be a step or a millisecond, so use step or run`,
+      )
     const times = words[0] === undefined ? 1 : countOf(words[0])
     const from = session.current.moments.length
-    for (let i = 0; i < times && oneStep(session, Number.POSITIVE_INFINITY); i++);
+    for (let i = 0; i < times && takeNextDue(session); i++);
     return stepsSince(session, from)
   },
-  complete: (_session, before) => (before.length === 0 ? ['over'] : []),
-}
-
-export const fire: Command = {
-  name: 'fire',
-  usage: 'fire NODE TIMER [ARGUMENT] [crash=EFFECTS]',
-  says: 'Fires an armed timer early.',
-  example: 'fire tm votes',
-  shorthands: '"fire 3" selects a timer by its number in "show moves".',
-  ignores: (words) => positional(words).slice(3),
-  run(session, words) {
-    const timer = findTimer(session, words)
-    const handlerPath = readHandlerPath(words.filter((word) => setting(word) !== null))
-    return takeStep(session, { ...timer, ...handlerPath }, words)
-  },
-  complete(session, before) {
-    if (session.run === null) return []
-    if (before.length === 0) return nodesWhere(session, ({ timers }) => timers.length > 0)
-    return before.length === 1 ? (session.world.nodes[before[0]!]?.timers ?? []).map((t) => t.timer) : []
-  },
-}
-
-/** Returns the armed timer that the arguments select, by its number or by its node and name. */
-function findTimer(session: Session, words: readonly Word[]): Extract<Choice, { kind: 'fire' }> {
-  if (isNumbered(words)) {
-    const { text, column } = words[0]!
-    const move = moveAt(session, { text, column })
-    if (move.kind === 'fire') return move
-    throw new ScenarioProblem(column, sentence`move ${text} is a message, not a timer`, `deliver ${text}`)
-  }
-  const node = nodeOf(session, words)
-  const armed = session.world.nodes[node]!.timers
-  const [, timer, arg] = positional(words)
-  const names = armed.map((t) => t.timer)
-  const name = oneOf(timer, names, `armed timer of ${node}`, endOf(words))
-  const found = armed.find((t) => t.timer === name && (arg === undefined || t.arg === jsonOf(arg.text)))
-  if (found !== undefined) return { kind: 'fire', node, timer: found.timer, arg: found.arg }
-  const args = armed.map((t) => String(t.arg))
-  throw new ScenarioProblem(
-    arg!.column,
-    sentence`${name} is not armed for "${arg!.text}"`,
-    nearest(arg!.text, args),
-  )
-}
-
-function isNumbered(words: readonly Word[]): boolean {
-  return isMoveNumber(words[0]?.text ?? '') && positional(words).length === 1
+  complete: (_session, before) => (before.length === 0 ? ['over', 'until'] : []),
 }
 
 export const back: Command = {
   name: 'back',
+  lineEffect: 'rewinds',
   usage: 'back [N]',
   says: 'Undoes the last step, or the last N.',
   example: 'back 2',
@@ -141,6 +114,7 @@ export const back: Command = {
 
 export const goto: Command = {
   name: 'goto',
+  lineEffect: 'rewinds',
   usage: 'goto STEP | goto TIME',
   says: 'Rewinds to a step (0 is the start), or to the last step completed by a given time.',
   example: 'goto 3',
@@ -150,7 +124,7 @@ export const goto: Command = {
     if (word === undefined)
       throw new ScenarioProblem('goto '.length, 'expected the number of a step, or a time such as 20ms', '0')
     const { moments } = session.current
-    const untilUs = /s$/.test(word.text) ? Math.round(millisOf(word) * 1000) : null
+    const untilUs = /s$/.test(word.text) ? microsOf(word) : null
     const at = untilUs === null ? countOf(word) : moments.findLastIndex(({ timeUs }) => timeUs <= untilUs) + 1
     if (at > moments.length)
       throw new ScenarioProblem(
@@ -164,10 +138,37 @@ export const goto: Command = {
   complete: () => [],
 }
 
+export const reset: Command = {
+  name: 'reset',
+  lineEffect: 'rewinds',
+  usage: 'reset',
+  says: 'Returns this cluster to its start. In a challenge, it discards your moves.',
+  example: 'reset',
+  ignores: (words) => words.filter(({ text }) => !['the', 'cluster', 'all'].includes(text)),
+  run(session) {
+    session.goto(0)
+    return { ...NOTHING, note: 'at step 0, 0 ms' }
+  },
+  complete: () => [],
+}
+
+function stepUntil(session: Session, words: readonly Word[]): Result {
+  const type = words[1]
+  const steps = type && countStepsUntil(session.current, type.text)
+  if (!steps)
+    throw new ScenarioProblem(
+      type?.column ?? endOf(words),
+      sentence`expected the type of a message that is about to be sent`,
+    )
+  const from = session.current.moments.length
+  for (let i = 0; i < steps; i++) takeNextDue(session)
+  return stepsSince(session, from)
+}
+
 /** Executes the next scheduled event, and then all other events that are scheduled for the same instant. */
 function stepOver(session: Session): Result {
   const from = session.current.moments.length
-  if (oneStep(session, Number.POSITIVE_INFINITY)) advance(session, session.world.timeUs, () => false)
+  if (takeNextDue(session)) advance(session, session.world.timeUs, () => false)
   return stepsSince(session, from)
 }
 
@@ -180,39 +181,22 @@ function runUntil(session: Session, words: readonly Word[], next: Scheduler): Re
   const [, type, within, time] = words
   if (type === undefined)
     throw new ScenarioProblem(endOf(words), 'expected the type of an output, such as "decide"', 'decide')
-  if (within !== undefined && within.text !== 'within')
-    throw new ScenarioProblem(within.column, sentence`expected "within", found "${within.text}"`, 'within')
-  const endUs = session.world.timeUs + (time === undefined ? 60_000 : millisOf(time)) * 1000
+  if (within !== undefined && time === undefined)
+    throw new ScenarioProblem(endOf(words), sentence`expected a time such as 500ms or 2s`, '500ms')
+  const endUs = session.world.timeUs + (time === undefined ? 60_000_000 : microsOf(time))
   const from = session.current.moments.length
-  const hasCome = () => awaitedAt(session.current.model, session.current.moments.at(-1)!).includes(type.text)
-  const found = advance(session, endUs, hasCome, next)
+  const { model } = session.current
+  const awaited = findAwaited(session.current, type.text)
+  const awaitsLeader = isLeaderWord(awaited) && !awaitableTypes(session.current).includes(awaited)
+  const hasCome = (): boolean =>
+    awaitsLeader
+      ? findLeader(model, session.world) !== undefined
+      : awaitedAt(model, session.current.moments.at(-1)!).includes(awaited)
+  const found = (awaitsLeader && hasCome()) || advance(session, endUs, hasCome, next)
   const result = stepsSince(session, from)
   if (found) return result
   return {
     ...NOTHING,
     warnings: [{ column: type.column, message: `no output "${type.text}" came; ${result.note}` }],
   }
-}
-
-/**
- * Executes every event scheduled up to `endUs`, calling `stop` after each one. Stops early and returns true
- * if `stop` returns true.
- */
-function advance(session: Session, endUs: number, stop: () => boolean, next?: Scheduler): boolean {
-  for (let i = 0; oneStep(session, endUs, next); i++) {
-    if (stop()) return true
-    if (i === MAX_STEPS)
-      throw new ScenarioProblem(
-        0,
-        sentence`${MAX_STEPS} steps, and events are still due: run for a shorter time`,
-      )
-  }
-  return false
-}
-
-function oneStep(session: Session, untilUs: number, next: Scheduler = applyNextDue): boolean {
-  const applied = next(session.current.model, session.world, untilUs)
-  if (applied === null) return false
-  session.push(applied.world, applied.moment)
-  return true
 }

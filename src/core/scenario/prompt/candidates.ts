@@ -1,14 +1,18 @@
 /** Lists the lines that a search for offers chooses from, each with its keywords. */
+
+import { sameCanonical } from '../../base/canonical.ts'
 import { type LocalizableText, prose, sentence } from '../../base/text/localizableText.ts'
+import { TRUE_CLOCK } from '../../world/world.ts'
+import { countStepsUntil } from '../awaitable.ts'
+import { findProtocolName } from '../commands/cluster.ts'
 import { examplesOf } from '../examples.ts'
+import { listFaultyRules } from '../lines/faultyRules.ts'
+import { findMainNode, findNode } from '../nodeNames.ts'
 import type { Offer } from '../problem.ts'
-import { findCommand, type Run, type Session } from '../session.ts'
-import { listFaultyRules } from './faultyRules.ts'
-import { planStepsUntil } from './messageForms.ts'
-import { findMainNode, findNode } from './nodeNames.ts'
+import { findCommand } from '../selectCommand.ts'
+import type { Run, Session } from '../session.ts'
+import { listSynonyms, listVerbs } from '../verbs/verbs.ts'
 import { listVerbOffers, offerWord } from './offers.ts'
-import { findProtocolName } from './shortForms.ts'
-import { listSynonyms, listVerbs } from './verbs.ts'
 
 export interface Candidate extends Offer {
   readonly keywords: string
@@ -68,7 +72,7 @@ export function listCandidates(session: Session, line: string): Candidate[] {
         says: sentence`run until such a message has been sent`,
         keywords: word,
       }))
-      .filter(({ keywords }) => planStepsUntil(run, keywords) !== null),
+      .filter(({ keywords }) => countStepsUntil(run, keywords) !== null),
     ...listFaultyRules(session).flatMap(({ rule, name, says }, i) =>
       words[0] === 'break'
         ? [{ line: `break ${i + 1}`, says: prose(says), keywords: `${rule} ${name}` }]
@@ -98,8 +102,11 @@ function listParameters({ model }: Run, words: readonly string[]): Candidate[] {
   return Object.entries(model.protocol.params ?? {}).map(([name, { default: usual, says }]) => {
     const choices = says.split(/\W+/)
     const isValue = (word: string): boolean =>
-      typeof usual === 'number' ? /^[\d.]+$/.test(word) : typeof usual === 'string' && choices.includes(word)
-    const value = typeof usual === 'boolean' ? !usual : words.slice(1).findLast(isValue)
+      typeof usual === 'number'
+        ? /^[\d.]+$/.test(word)
+        : typeof usual === 'string' && (choices.includes(word) || word === usual)
+    const value =
+      typeof usual === 'boolean' ? !usual : words.findLast((word) => word !== name && isValue(word))
     return {
       line: value === undefined ? `settings ${name}` : `${name}=${value}`,
       says: prose(says),
@@ -145,6 +152,11 @@ function listActions(session: Session, words: readonly string[]): Candidate[] {
       'start recover revive reboot up back bring online restore',
     ),
     action(
+      `wipe ${down}`,
+      sentence`restart it with an empty disk`,
+      'restart empty blank disk storage amnesia forget without',
+    ),
+    action(
       `partition ${side.join(' ')} | ${rest.join(' ')}`,
       sentence`cut the network between the two sides`,
       PARTITION_WORDS,
@@ -154,11 +166,11 @@ function listActions(session: Session, words: readonly string[]): Candidate[] {
       : []),
     action(
       'heal',
-      sentence`end the partition`,
+      sentence`repair the network`,
       'reconnect connect rejoin join repair fix restore merge unpartition',
     ),
     ...listRuns(number).map((line) =>
-      action(line, sentence`let time pass`, `${TIME_WORDS} ${hasVerbs ? '' : SELF_STARTING_WORDS}`),
+      action(line, sentence`let time pass`, `${TIME_WORDS} produce ${hasVerbs ? '' : SELF_STARTING_WORDS}`),
     ),
     action(
       number ? `step ${number}` : 'step',
@@ -174,18 +186,29 @@ function listActions(session: Session, words: readonly string[]): Candidate[] {
     ),
     ...command('drop', sentence`lose a message that is in flight`, 'lose loss discard'),
     ...command('dup', sentence`duplicate a message that is in flight`, 'duplicate resend replay copy'),
-    ...command('delay', sentence`delay a message that is in flight`, 'slow latency lag reorder'),
+    ...command('delay', sentence`delay a message that is in flight`, 'reorder'),
+    action(`slow ${node} 200ms`, sentence`delay every message to and from it`, 'delay latency lag sluggish'),
     action(
-      'simulate loss=10%',
-      sentence`run with random requests and faults`,
-      'random chaos lossy loss packet flaky load',
+      `simulate loss=${words.find((word) => /^\d+%$/.test(word)) ?? '10%'}`,
+      sentence`run for 2 s with random requests and losses, which then end`,
+      `random chaos lossy loss packet flaky load ${words.some((word) => word.endsWith('%')) ? 'drop lose' : ''}`,
     ),
     action(
       `pause ${node}`,
       sentence`freeze its process, as a long GC pause would`,
-      'freeze suspend hang slow gc stall',
+      'freeze suspend hang gc stall',
     ),
     action(`clock ${node} ${jump ?? '+200ms'}`, sentence`make its clock jump`, 'skew drift'),
+    ...names
+      .filter((name) => !sameCanonical(session.world.nodes[name]!.clock, TRUE_CLOCK))
+      .map((name) =>
+        action(`clock ${name} reset`, sentence`make its clock true again`, 'fix sync reset repair skew ntp'),
+      ),
+    action(
+      'deliver second',
+      sentence`let a later message overtake the next one`,
+      'reorder swap overtake shuffle',
+    ),
     action(
       `byzantine ${node}`,
       sentence`make it a Byzantine node`,
@@ -201,7 +224,7 @@ function listActions(session: Session, words: readonly string[]): Candidate[] {
       'show cluster nodes members list ls role term view who state value decided decision chosen result outcome converged',
     ),
     word('leader', 'who primary master elect'),
-    action('log', sentence`show the nodes' logs`, 'entries committed index'),
+    action('log', sentence`show the nodes' logs`, 'entries committed index consume'),
     action(
       'messages',
       sentence`list the messages in flight`,
@@ -213,7 +236,7 @@ function listActions(session: Session, words: readonly string[]): Candidate[] {
       sentence`list the requests and their replies`,
       'history operations replies results keys',
     ),
-    action('check', sentence`say whether the properties hold so far`, CHECK_WORDS),
+    action('check quick', sentence`say whether the properties hold so far`, CHECK_WORDS),
     word('find', 'search bug violation counterexample safe model explore'),
     word('why', 'explain cause reason stuck blocked'),
     word('undo', 'back rewind revert rollback previous oops', number ? `undo ${number}` : 'undo'),
@@ -222,7 +245,7 @@ function listActions(session: Session, words: readonly string[]): Candidate[] {
       sentence`count the messages and the disk writes`,
       'count cost many number round fsync',
     ),
-    word('reset', 'clear over new flush flushall'),
+    word('reset', 'clear over new flush flushall rewind beginning'),
     word('break', 'bug rule faulty variant disable mutate inject'),
     action(
       'settings',

@@ -3,13 +3,13 @@ import { sentence } from '../../base/text/localizableText.ts'
 import { type Line, toned } from '../../base/views/view.ts'
 import { dueInOrder } from '../../run/due.ts'
 import type { Run, Session } from '../session.ts'
+import { listVerbs, writeExample } from '../verbs/verbs.ts'
 import { chooseRows, countRows, drawRows, MAX_ROWS } from './eventRows.ts'
 import { listEvents, sortByRarity } from './events.ts'
 import { identifyEvent } from './mergeEvents.ts'
 import { drawAlarm, drawReply, findAnswered } from './outcomeRows.ts'
 import type { RunEvent } from './runEvent.ts'
 import { listChanges } from './variables.ts'
-import { listVerbs, writeExample } from './verbs.ts'
 
 /** An event that also occurred within this many earlier steps is routine, like a heartbeat. */
 const RECENT_STEPS = 60
@@ -19,10 +19,11 @@ const MAX_REPLIES = 3
 export function describeSteps(session: Session, from: number, maxRows = MAX_ROWS): Line[] {
   const run = session.current
   const steps = run.moments.slice(from)
-  const events = listEvents(run.model, steps, session.world.wire)
+  // The line that cuts links describes the network that results.
+  const isCut = steps.at(-1)?.choice.kind === 'cut' && session.world.armed === run.worlds.at(-2)?.armed
+  const events = listEvents(run.model, isCut ? steps.slice(0, -1) : steps, session.world.wire)
   const outcomes = [...drawReplies(run, from).slice(-MAX_REPLIES), ...drawAlarm(run, from)]
-  if (events.length + outcomes.length === 0)
-    return steps.at(-1)?.choice.kind === 'cut' ? [] : [explainSilence(session)]
+  if (events.length + outcomes.length === 0) return isCut ? [] : [explainSilence(session)]
   const room = Math.max(1, maxRows - countRows(outcomes))
   if (events.length < room && steps.length === 1) return [...drawRows(addChanges(run, events)), ...outcomes]
   if (events.length <= room) return [...drawRows(events), ...outcomes]
@@ -31,7 +32,10 @@ export function describeSteps(session: Session, from: number, maxRows = MAX_ROWS
   const worthShowing = news.length > 0 ? news : events.filter(({ isInFlight }) => !isInFlight)
   const hasFooter = outcomes.length === 0 && steps.length > 1 && room > 1
   const rank = (some: readonly RunEvent[]): RunEvent[] => sortByRarity(run, some)
-  const headlines = rank(worthShowing.filter(({ kind }) => kind === 'output')).slice(0, 1)
+  const headlines = [
+    ...worthShowing.filter(({ kind }) => kind === 'fault').slice(-2),
+    ...rank(worthShowing.filter(({ kind }) => kind === 'output')).slice(0, 1),
+  ]
   const rows = chooseRows(worthShowing, hasFooter ? room - 1 : room, { headlines, rank })
   const now = Math.round(session.world.timeUs / 1000)
   const footer = toned('dim', sentence`It is now ${now} ms. Type timeline to see all ${steps.length} steps.`)

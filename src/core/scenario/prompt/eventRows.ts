@@ -92,7 +92,7 @@ function listFirstOfEachKind(events: readonly RunEvent[]): RunEvent[] {
   })
 }
 
-/** Maps a message to the next one, if that went back to its sender from nodes that it reached. */
+/** Maps a message to the next one, if that went straight back to its sender from all nodes that it reached. */
 function pairReplies(messages: readonly RunEvent[]): Map<RunEvent, RunEvent> {
   const replies = new Map<RunEvent, RunEvent>()
   for (let i = 0; i + 1 < messages.length; i++) {
@@ -101,7 +101,9 @@ function pairReplies(messages: readonly RunEvent[]): Map<RunEvent, RunEvent> {
     const isReply =
       sent.from.length === 1 &&
       next.sentUs > sent.sentUs &&
+      next.sentUs - sent.timeUs < sent.timeUs - sent.sentUs &&
       next.to.includes(sent.from[0]!) &&
+      next.from.length === reached.length &&
       next.from.every((node) => reached.includes(node))
     if (isReply && !next.lostTo.includes(sent.from[0]!)) replies.set(messages[i++]!, next)
   }

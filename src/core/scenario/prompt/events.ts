@@ -4,9 +4,10 @@ import { canonicalText } from '../../base/canonical.ts'
 import { data, sentence } from '../../base/text/localizableText.ts'
 import { labelOf } from '../../draw/labels.ts'
 import type { Body } from '../../node/node.ts'
+import { choiceFact } from '../../world/choiceFact.ts'
 import type { StepRecord } from '../../world/draft.ts'
 import type { Model } from '../../world/model.ts'
-import { choiceSentence } from '../../world/stepWording.ts'
+import { choiceSentence, STEP_WORDING, wordFact } from '../../world/stepWording.ts'
 import type { Envelope } from '../../world/world.ts'
 import type { Run } from '../session.ts'
 import { listMessageWords, listRequestWords } from './formatBody.ts'
@@ -71,8 +72,12 @@ class EventReader {
 
   private readCause(step: StepRecord): RunEvent[] {
     const { choice, envelope } = step
-    // The command that cuts links names the sides, which the step doesn't.
-    if (choice.kind === 'request' || choice.kind === 'wait' || choice.kind === 'cut') return []
+    if (choice.kind === 'request' || choice.kind === 'wait') return []
+    if (choice.kind === 'cut') {
+      const fact = choiceFact(choice)
+      const says = wordFact(fact, STEP_WORDING[fact.verb].row?.says, this.model.cluster.names)
+      return [{ ...createEvent('fault', step, []), says }]
+    }
     const crashes = step.crashed.map((node) => ({
       ...createEvent('fault', step, []),
       says: sentence`${node} crashes`,

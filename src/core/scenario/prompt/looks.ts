@@ -1,16 +1,18 @@
-/** Answers the questions that only the prompt has: who leads, and why something happened. */
+/** Answers three questions about a run: who leads, what each node has reported, and why something happened. */
 
-import { joined, label, sentence } from '../../base/text/localizableText.ts'
+import { byText } from '../../base/canonical.ts'
+import { data, joined, label, sentence } from '../../base/text/localizableText.ts'
 import { type Line, linesView, plain, toned, type View } from '../../base/views/view.ts'
 import { leadersOf, pictureOf } from '../../draw/clusterView.ts'
+import { bodyText } from '../../world/choice.ts'
 import type { StepRecord } from '../../world/draft.ts'
+import { findLeader } from '../nodeNames.ts'
 import type { Run } from '../session.ts'
+import { explainWait } from '../verbs/describeCall.ts'
 import { listCauses } from './causes.ts'
-import { explainWait } from './describeCall.ts'
 import { drawRows, MAX_ROWS } from './eventRows.ts'
 import { listEvents, sortByRarity } from './events.ts'
 import { listRequestWords } from './formatBody.ts'
-import { findLeader } from './nodeNames.ts'
 import { drawReply, findAnswered } from './outcomeRows.ts'
 
 /** `word` is the learner's name for the role. Only a `leader` has terms. */
@@ -27,6 +29,15 @@ export function showLeader({ model, worlds }: Run, word: string): View {
         : joined([leader, status ? label(status) : word], ': '),
     ),
     ...(stale.length > 0 ? [toned('warn', sentence`${stale.join(', ')} also still acts as a leader.`)] : []),
+  )
+}
+
+export function showOutputs({ moments }: Run): View {
+  const latest = new Map(moments.flatMap(({ outputs }) => outputs.map(({ node, body }) => [node, body])))
+  if (latest.size === 0) return linesView(plain(sentence`No node has reported anything yet.`))
+  const rows = [...latest].toSorted(([a], [b]) => byText(a, b))
+  return linesView(
+    ...rows.map(([node, body]) => [...toned('dim', data(`${node}  `)), ...plain(data(bodyText(body)))]),
   )
 }
 

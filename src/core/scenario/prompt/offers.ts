@@ -1,18 +1,31 @@
 /** Chooses the few lines that are worth typing next. Each runs as it stands. */
 import { type LocalizableText, prose, sentence } from '../../base/text/localizableText.ts'
 import { applyNextDue } from '../../run/due.ts'
+import { hasFaultyLink } from '../../world/faults/links.ts'
+import { listFaultyRules } from '../lines/faultyRules.ts'
+import { findMainNode } from '../nodeNames.ts'
 import type { Offer } from '../problem.ts'
 import type { Run, Session } from '../session.ts'
-import { listFaultyRules } from './faultyRules.ts'
-import { findMainNode } from './nodeNames.ts'
-import { PROMPT_WORDS } from './promptHelp.ts'
-import { listReceivers, listVerbs, writeExample } from './verbs.ts'
+import { listReceivers, listVerbs, writeExample } from '../verbs/verbs.ts'
 
 const STARTS: readonly Offer[] = [
   { line: 'cluster raft-kv', says: sentence`start three Raft nodes` },
   { line: 'cluster two-phase-commit', says: sentence`start a coordinator and its participants` },
   { line: 'protocols', says: sentence`list the protocols that you can start` },
 ]
+
+export const OFFERED_WORDS: { readonly [word: string]: LocalizableText } = {
+  send: sentence`send a request without running, so that you can step through it`,
+  why: sentence`show the messages behind the latest result`,
+  undo: sentence`take back the last line`,
+  reset: sentence`start this cluster over`,
+  break: sentence`list the bugs that you can plant, or plant one`,
+  find: sentence`search for a run that violates a property`,
+  replay: sentence`go to the end of the counterexample that a search has just found`,
+  fix: sentence`repeat the run without the planted bugs`,
+  leader: sentence`say which node leads`,
+  status: sentence`show the state of all nodes`,
+}
 
 const MESSAGE_OFFERS: readonly Offer[] = [
   { line: 'messages', says: sentence`list the messages in flight` },
@@ -30,8 +43,6 @@ export function listNextLines(session: Session): readonly Offer[] {
   const state = session.world
   const verbs = listVerbOffers(session)
   const hasBug = run.origin.rules.length > 0
-  // Changing a rule repeats the run's commands, which a replayed run doesn't have.
-  const canRepeat = session.script[0]?.line.startsWith('cluster') === true
   const hasSteps = run.moments.length > 0
   const isWaiting = Object.values(state.clients).some((operations) => operations.at(-1)?.outcome === 'open')
   const step = { line: 'step', says: sentence`deliver the next message, or fire the next timer` }
@@ -56,10 +67,10 @@ export function listNextLines(session: Session): readonly Offer[] {
           ...(isRepaired ? [] : time),
         ]
   return [
-    ...(hasBug && canRepeat ? [offerWord('find'), offerWord('fix')] : []),
+    ...(hasBug ? [offerWord('find'), offerWord('fix')] : []),
     ...main,
     ...(hasSteps ? [offerWord('why'), offerWord('undo')] : []),
-    ...(!hasBug && canRepeat && listFaultyRules(session).length > 0 ? [offerWord('break')] : []),
+    ...(!hasBug && listFaultyRules(session).length > 0 ? [offerWord('break')] : []),
     { line: 'help', says: sentence`list what you can type` },
   ]
 }
@@ -71,8 +82,7 @@ export function listVerbOffers(session: Session): Offer[] {
 }
 
 export function offerWord(word: string, line = word): Offer {
-  const says: LocalizableText = PROMPT_WORDS[word]![1]
-  return { line, says }
+  return { line, says: OFFERED_WORDS[word]! }
 }
 
 /** Offers to let time pass, unless nothing would happen. A very busy cluster is better stepped through. */
@@ -91,11 +101,12 @@ function offerTime({ model, worlds }: Run): Offer[] {
 
 /** Offers to repair a fault if there is one, and otherwise to inject one. */
 function offerFault(run: Run): Offer {
-  const { nodes, cut } = run.worlds.at(-1)!
+  const state = run.worlds.at(-1)!
+  const { nodes } = state
   const { names } = run.model.cluster
   const down = names.find((name) => !nodes[name]!.up)
   const paused = names.find((name) => nodes[name]!.paused)
-  if (cut.length > 0) return { line: 'heal', says: sentence`end the partition` }
+  if (hasFaultyLink(state)) return { line: 'heal', says: sentence`repair the network` }
   if (down !== undefined) return { line: `restart ${down}`, says: sentence`restart it from its disk` }
   if (paused !== undefined) return { line: `resume ${paused}`, says: sentence`let it run again` }
   return { line: `crash ${findMainNode(run)}`, says: sentence`cut its power` }

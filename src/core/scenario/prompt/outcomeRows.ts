@@ -1,11 +1,18 @@
 /** Describes the results that no answer may leave out: the replies that clients got, and violations. */
 
+import { catchError } from '../../base/errors.ts'
 import type { Operation } from '../../base/operation.ts'
 import { data, prose, sentence } from '../../base/text/localizableText.ts'
 import { type Line, plain, toned } from '../../base/views/view.ts'
+import { HistoryProblem } from '../../history/history.ts'
 import type { Body } from '../../node/node.ts'
+import { dueInOrder } from '../../run/due.ts'
+import { currentViolation } from '../../run/explore/evaluateProperties.ts'
 import { alarmOf } from '../../run/playback.ts'
 import type { StepRecord } from '../../world/draft.ts'
+import type { Model } from '../../world/model.ts'
+import { defaultProperties } from '../../world/protocol.ts'
+import type { World } from '../../world/world.ts'
 import { listUnpromised } from '../faultModel.ts'
 import type { Run } from '../session.ts'
 import { listReplyWords, listRequestWords } from './formatBody.ts'
@@ -39,13 +46,33 @@ export function drawReply(
   return [...toned('warn', error), ...detail]
 }
 
-/** Returns a row for the first handler error or violated invariant in the steps from `from` on, if there is one. */
+/** Returns a row for the first handler error or violated safety property in the steps from `from` on, if there is one. */
 export function drawAlarm({ model, worlds, moments }: Run, from: number): Line[] {
   const unpromised = listUnpromised(model)
   for (let i = from; i < moments.length; i++) {
     const taken = { kind: 'applied', world: worlds[i + 1]!, moment: moments[i]! } as const
-    const alarm = alarmOf(model, worlds[i]!, taken, unpromised)
+    const alarm = catchError(
+      HistoryProblem,
+      () =>
+        alarmOf(model, worlds[i]!, taken, unpromised) ??
+        alarmAtRest(model, worlds[i]!, taken.world, unpromised),
+    )
+    if (alarm instanceof HistoryProblem)
+      return [toned('warn', sentence`! The history can't be judged: ${alarm.message}`)]
     if (alarm !== null) return [toned('bad', sentence`✗ ${prose(alarm)}`)]
   }
   return []
+}
+
+/** Some properties, such as the generals' agreement, can be judged only once nothing is left to happen. */
+function alarmAtRest(model: Model, before: World, state: World, ignored: readonly string[]): string | null {
+  const isAtRest = (one: World): boolean => one.wire.length === 0 && dueInOrder(one).length === 0
+  if (!isAtRest(state)) return null
+  for (const property of defaultProperties(model)) {
+    if (property.judge.kind !== 'atRest' || ignored.includes(property.name)) continue
+    const why = currentViolation(model, state, property)
+    const isNew = !isAtRest(before) || currentViolation(model, before, property) === null
+    if (why !== null && isNew) return `${property.name} is violated: ${why}`
+  }
+  return null
 }

@@ -1,12 +1,7 @@
-/** Explains what a prompt accepts besides commands: the cluster's verbs, and its own few words. */
-
-import { ownValue } from '../../base/ownValue.ts'
-import { data, type LocalizableText, prose, sentence } from '../../base/text/localizableText.ts'
+/** Explains the words that a cluster adds to the language: its verbs and its properties. */
+import { data, prose, sentence } from '../../base/text/localizableText.ts'
 import { type Line, linesView, plain, toned, type View } from '../../base/views/view.ts'
 import type { Session } from '../session.ts'
-import { countRows, MAX_ROWS } from './eventRows.ts'
-import { formatValue } from './formatBody.ts'
-import { ALIASES } from './shortForms.ts'
 import {
   findVerb,
   listPositionalFields,
@@ -15,21 +10,9 @@ import {
   type Verb,
   writeExample,
   writeUsage,
-} from './verbs.ts'
-
-/** The words that only a prompt has, each with its form and its meaning. */
-export const PROMPT_WORDS: { readonly [word: string]: readonly [usage: string, says: LocalizableText] } = {
-  send: ['send VERB [VALUE...]', sentence`send a request without running, so that you can step through it`],
-  why: ['why [NODE]', sentence`show the messages behind the latest result`],
-  undo: ['undo [COUNT]', sentence`take back the last line`],
-  reset: ['reset', sentence`start this cluster over`],
-  break: ['break [NUMBER]', sentence`list the bugs that you can plant, or plant one`],
-  find: ['find', sentence`search for a run that violates a property`],
-  replay: ['replay', sentence`go to the end of the counterexample that a search has just found`],
-  fix: ['fix', sentence`repeat the run without the planted bugs`],
-  leader: ['leader', sentence`say which node leads`],
-  status: ['status', sentence`show the state of all nodes`],
-}
+} from '../verbs/verbs.ts'
+import { countRows, MAX_ROWS } from './eventRows.ts'
+import { formatValue } from './formatBody.ts'
 
 /** Lists the verbs, or says how a protocol without any starts. */
 export function drawVerbs(session: Session): Line[] {
@@ -48,26 +31,14 @@ export function drawVerbs(session: Session): Line[] {
   ]
 }
 
-/** Lists what a prompt accepts besides the scenario language. */
-export function showOwnWords(session: Session): View {
-  const verbs = listVerbs(session).map((verb) => [writeUsage(verb), prose(verb.says)] as const)
-  const rows = [...verbs, ...Object.values(PROMPT_WORDS)].map(([usage, says]) => [
-    { ...data(usage), tone: 'code' as const },
-    says,
-  ])
-  return { kind: 'table', columns: ['', ''], rows }
-}
-
-/** Returns the help on a verb, a word of the prompt or an alias, or null if the word is none of those. */
+/** Returns the help on a verb or a property of the cluster, or null if the word is neither. */
 export function explainWord(session: Session, word: string): View | null {
   const verb = findVerb(session, word)
   if (verb !== undefined) return explainVerb(session, verb)
-  const [usage, says] = ownValue(PROMPT_WORDS, word) ?? []
-  if (usage !== undefined) return linesView(toned('strong', data(usage)), plain(says!))
-  const command = ownValue(ALIASES, word)
-  return command === undefined
+  const says = session.run?.model.properties.find(({ name }) => name === word)?.says
+  return says === undefined
     ? null
-    : linesView(plain(sentence`${word} stands for ${command}. Type: help ${command}`))
+    : linesView([...toned('code', data(word)), ...plain(data(' · ')), ...plain(prose(says))])
 }
 
 function explainVerb({ current: run }: Session, verb: Verb): View {

@@ -4,15 +4,12 @@ import { sentence } from '../../base/text/localizableText.ts'
 import { editDistance } from '../../base/text/text.ts'
 import { examplesOf } from '../examples.ts'
 import { type Offer, ScenarioProblem } from '../problem.ts'
-import { effectOf, findCommand, type Session } from '../session.ts'
+import { findCommand, listNamedCommands } from '../selectCommand.ts'
+import { effectOf, type Run, type Session } from '../session.ts'
+import { findVerb, listSynonyms, listVerbs } from '../verbs/verbs.ts'
 import { type Candidate, listCandidates, splitTerms } from './candidates.ts'
-import { changeSettings, settingsIn } from './changeSettings.ts'
-import { MESSAGE_COMMANDS, offerMessages } from './messageForms.ts'
+import { MESSAGE_COMMANDS, offerMessages } from './messageList.ts'
 import { listNextLines, listVerbOffers, offerWord } from './offers.ts'
-import { PROMPT_WORDS } from './promptHelp.ts'
-import { ALIASES } from './shortForms.ts'
-import { translateLine } from './translateLine.ts'
-import { findVerb, listSynonyms, listVerbs } from './verbs.ts'
 
 const MAX_OFFERS = 3
 /** A line's first word says the most about it, and a keyword more than a word of a description. */
@@ -30,7 +27,11 @@ export function searchOffers(session: Session, line: string, problem: ScenarioPr
   const ranked = [
     // The corrected command may still lack its arguments.
     ...correctTypo(session, line, best).flatMap((typo) =>
-      works(session, typo.line) ? [typo] : listCommandExamples(session, typo.line),
+      works(session, typo.line)
+        ? [typo]
+        : typo.line.split(' ')[0] === line.trim().split(' ')[0]
+          ? []
+          : listCommandExamples(session, typo.line),
     ),
     ...applySuggestion(line, problem),
     ...listMessageOffers(session, line),
@@ -78,21 +79,14 @@ function takeWorking(session: Session, ranked: readonly Offer[], failed: string)
 
 /** Tries a line on a copy of the session. A search may take long, and a screen isn't a command, so those are trusted. */
 function works(session: Session, line: string): boolean {
-  if (
-    /^(?:find|fuzz|watch|edit|settings(?: \w+)?)$/.test(line) ||
-    effectOf(line, session.commands) === 'searches'
-  )
-    return session.run !== null
-  const copy = session.copy()
-  const attempt = (work: () => unknown): boolean =>
-    !(catchError(ScenarioProblem, work) instanceof ScenarioProblem)
-  const settings = settingsIn(line, session)
-  if (attempt(() => (settings ? changeSettings(copy, settings) : copy.execute(line)))) return true
-  let commands: readonly string[] | undefined
-  const isTranslated = attempt(() => (commands = translateLine(session, line)?.commands))
-  return (
-    isTranslated && commands !== undefined && attempt(() => commands!.map((command) => copy.execute(command)))
-  )
+  if (/^(?:watch|edit)$/.test(line) || effectOf(line, session) === 'searches')
+    return session.run !== null && session.world.armed === undefined && !setsProperty(session.run, line)
+  return !(catchError(ScenarioProblem, () => session.copy().execute(line)) instanceof ScenarioProblem)
+}
+
+/** The nearest word to a setting may be a property, as in `explore IC1=1`. */
+function setsProperty({ model }: Run, line: string): boolean {
+  return model.properties.some(({ name }) => line.includes(` ${name}=`))
 }
 
 function scoreCandidate({ says, keywords }: Candidate, query: readonly string[]): number {
@@ -112,9 +106,9 @@ function correctTypo(session: Session, line: string, bestScore: number): Offer[]
   const words = line.trim().split(/\s+/)
   const names = [
     ...listVerbs(session).flatMap(({ name }) => listSynonyms(name)),
-    ...session.commands.map(({ name }) => name),
-    ...Object.keys(PROMPT_WORDS),
-    ...Object.keys(ALIASES),
+    ...listNamedCommands(session.commands).flatMap(({ name, aliases = [] }) => [name, ...aliases]),
+    'leader',
+    'status',
     ...session.complete('show '),
   ]
   return words.flatMap((word, i) => {
@@ -144,19 +138,18 @@ function applySuggestion(line: string, { column, suggestion }: ScenarioProblem):
 function listMessageOffers(session: Session, line: string): Offer[] {
   const [name = '', ...words] = line.trim().split(/\s+|-?>/)
   const { run } = session
-  if (run === null || !MESSAGE_COMMANDS.includes(name)) return []
+  if (run === null || !MESSAGE_COMMANDS.includes(name) || line.includes('%')) return []
   const [from, to] = words.filter((word) => run.model.cluster.names.includes(word))
   const lasting: Offer[] = []
-  if (name === 'drop' && to !== undefined)
+  if (name === 'drop' && from !== undefined)
     lasting.push({
-      line: `partition ${from} > ${to}`,
-      says: sentence`lose all that ${from!} sends to ${to} from now on`,
+      line: `partition ${to ? `${from} > ${to}` : words.includes('to') ? `all > ${from}` : `${from} > all`}`,
+      says: sentence`lose all such messages from now on`,
     })
-  if (name === 'delay' && from !== undefined)
-    lasting.push({
-      line: `pause ${to ?? from}`,
-      says: sentence`hold up all messages to it, until you resume it`,
-    })
+  lasting.push({
+    line: line.replace(/^\s*\w+\s+(?:the |next )*/, `${name} next `),
+    says: sentence`wait for the next such message to be sent`,
+  })
   const start = listVerbOffers(session).map((verb) => offerWord('send', `send ${verb.line}`))
   return [...lasting, ...(session.world.wire.length > 0 ? offerMessages(session, name) : start.slice(0, 1))]
 }
@@ -166,8 +159,15 @@ function listCommandExamples(session: Session, line: string): Offer[] {
   if (command?.name === 'cluster')
     return [{ line: 'protocols', says: sentence`list the protocols that you can start` }]
   if (command === undefined || session.run === null) return []
+  const isEarly = command.name === 'byzantine' && session.world.wire.length === 0
+  const starts = isEarly
+    ? listVerbOffers(session)
+        .slice(0, 1)
+        .map((verb) => offerWord('send', `send ${verb.line}`))
+    : []
   const help = { line: `help ${command.name}`, says: sentence`explain this command` }
   return [
+    ...starts,
     ...examplesOf(session, command).map((example) => ({ line: example, says: sentence`an example` })),
     help,
   ]

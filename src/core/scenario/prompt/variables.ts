@@ -8,9 +8,9 @@ import { diskFacts, memoryFacts, type StateFact } from '../../draw/state.ts'
 import { withoutHiddenFields } from '../../node/hiddenField.ts'
 import type { Model } from '../../world/model.ts'
 import type { World } from '../../world/world.ts'
+import { findNode } from '../nodeNames.ts'
 import type { Run } from '../session.ts'
 import { formatValue } from './formatBody.ts'
-import { findNode } from './nodeNames.ts'
 
 const MAX_VALUE_LENGTH = 200
 

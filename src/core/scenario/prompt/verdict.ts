@@ -1,31 +1,42 @@
-/** Answers a bare `check` on a screen: in one line if all is well, and otherwise with what is violated. */
+/** Answers `check quick`: in one line if all is well, and otherwise with what is violated. */
 import { type LocalizableText, listed, prose, sentence } from '../../base/text/localizableText.ts'
 import { type Line, linesView, plain, toned, type View } from '../../base/views/view.ts'
 import { judgeState } from '../../run/explore/evaluateProperties.ts'
 import type { AnyProperty } from '../../world/property.ts'
 import { defaultProperties } from '../../world/protocol.ts'
 import { listUnpromised } from '../faultModel.ts'
-import { judgeSoFar, type RunVerdict } from '../judgeSoFar.ts'
-import type { Run } from '../session.ts'
+import { type RunVerdict, verdictSoFar } from '../judgeSoFar.ts'
+import { isCutShort } from '../replayRun.ts'
+import { NOTHING, type Result, type Run } from '../session.ts'
+import { notesOfChecks } from '../strictNotes.ts'
+import { untestedField } from '../untested.ts'
+import { withholdRunPasses } from '../withholdPasses.ts'
 
 /** A liveness property takes a search of what can still happen. `check NAME` goes much further, but may take a minute. */
 const MAX_STATES = 3000
 /** Further names are only counted, so that the verdict keeps to one row. */
 const MAX_NAMES_LENGTH = 48
 
-/**
- * Leaves out a property that only asks whether something can happen, because a run can't violate it. If any is left out,
- * the saved command names the others, so that a notebook gives the same verdict.
- */
-export function giveVerdict(run: Run): { view: View; commands: string[] } {
+/** Leaves out a property that only asks whether something can happen, because a run can't violate it. */
+export function checkQuickly(run: Run): Result {
   const requirements = defaultProperties(run.model).filter(({ judge }) => judge.kind !== 'sometimes')
-  const verdicts = requirements.map((property) => judgeQuickly(run, property))
-  const decided = verdicts.flatMap(({ property, kind }) => (kind === 'gaveUp' ? [] : property))
-  const names = decided.length === defaultProperties(run.model).length ? [] : decided
+  const judged = requirements.map((property) => judgeQuickly(run, property))
+  const notes = notesOfChecks(run, judged)
+  const verdicts = withholdRunPasses(judged, notes)
+  const isLeftOut = (i: number): boolean =>
+    judged[i]!.kind === 'gaveUp' && !isCutShort(run) && needsSearch(requirements[i]!)
   return {
+    ...NOTHING,
+    ...untestedField(notes),
     view: showVerdicts(run, verdicts),
-    commands: decided.length > 0 ? [['check', ...names].join(' ')] : [],
+    verdicts: verdicts.flatMap(({ property, kind }, i) =>
+      isLeftOut(i) ? [] : { property, kind, steps: null },
+    ),
   }
+}
+
+function needsSearch({ judge }: AnyProperty): boolean {
+  return judge.kind !== 'always' && judge.kind !== 'atRest'
 }
 
 function showVerdicts(run: Run, verdicts: readonly RunVerdict[]): View {
@@ -63,7 +74,6 @@ export function describePass(held: readonly string[]): LocalizableText {
 }
 
 function judgeQuickly(run: Run, property: AnyProperty): RunVerdict {
-  const { kind } = property.judge
-  if (kind === 'always' || kind === 'atRest') return judgeSoFar(run, property)
+  if (!needsSearch(property) || isCutShort(run)) return verdictSoFar(run, property)
   return { property: property.name, ...judgeState(run.model, run.worlds.at(-1)!, property, MAX_STATES) }
 }

@@ -5,6 +5,7 @@ import type { Trace } from '../../../core/draw/live/chronicle.ts'
 import { messageTypes } from '../../../core/draw/shown/selection.ts'
 import { recordSpaceTime, type SpaceTimePlan } from '../../../core/draw/spaceTime/recordSpaceTime.ts'
 import { heldArrows, wavesOf } from '../../../core/draw/spaceTime/waves.ts'
+import { hasFaultyLink } from '../../../core/world/faults/links.ts'
 
 /** A run with more `steps` is never a diagram. The other limits apply unless the author asks for one. */
 export const MAX = { steps: 300, lanes: 6, arrows: 30, held: 4, waves: 6 }
@@ -38,7 +39,7 @@ export function figureDiagram(trace: Trace, plan: SpaceTimePlan, asWritten?: Fig
   const { lanes, arrows } = diagram
   if (options?.form) return withoutIdleLanes(diagram, options)
   if (asWritten) return { ...diagram, direction: asWritten.spaceTime!.direction }
-  const isAboutTopology = !selection && trace.worlds.slice(from, to + 1).some(({ cut }) => cut.length > 0)
+  const isAboutTopology = !selection && trace.worlds.slice(from, to + 1).some(hasFaultyLink)
   const hasMessages = arrows.some(({ ended }) => ended !== null)
   const fits = lanes.length > 1 && lanes.length <= MAX.lanes && arrows.length <= MAX.arrows
   if (!hasMessages || !fits || isAboutTopology) return null

@@ -35,7 +35,9 @@ export function sortOutputs(
   subject: Subject,
   isWrittenAsFigure: boolean,
 ): Outputs {
-  const all = commands.flatMap((command) => flatViews(command.result.view).map((view) => ({ command, view })))
+  // The picture shows a verb's reply.
+  const printing = commands.filter(({ result }) => result.answer === undefined)
+  const all = printing.flatMap((command) => flatViews(command.result.view).map((view) => ({ command, view })))
   const own = all.filter(({ command }) => subject.includes(command))
   const pictures = own.filter(({ command, view }) => pictureOf(command, view) !== null)
   const drawn =
@@ -49,7 +51,7 @@ export function sortOutputs(
     const { command, view } = output
     if (view.kind === 'verdict')
       return (
-        command.result.found !== undefined &&
+        (command.result.found !== undefined || command.result.counterexample !== undefined) &&
         (isWrittenAsFigure || view.picture === null || view === subject.counterexample)
       )
     if (checks.includes(command) || (command === subject.search && command.result.levels)) return true
@@ -82,5 +84,5 @@ function pictureOf({ words }: PlayedCommand, view: View): FigurePicture | null {
   if (view.kind === 'picture') return PICTURES[view.picture.shape] ?? null
   if (view.kind === 'timeline') return 'stage'
   if (view.kind !== 'board') return null
-  return words[1] === 'log' && view.nodes.some(({ log }) => log !== null) ? 'logs' : 'stage'
+  return /^logs?$/.test(words[1] ?? '') && view.nodes.some(({ log }) => log !== null) ? 'logs' : 'stage'
 }

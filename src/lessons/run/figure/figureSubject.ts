@@ -3,7 +3,7 @@ import type { FigureRun } from '../../../core/base/views/figure.ts'
 import type { VerdictView, View } from '../../../core/base/views/view.ts'
 import { storyOf } from '../../../core/run/trace/token.ts'
 import { replayRun } from '../../../core/scenario/replayRun.ts'
-import { effectOf, Session } from '../../../core/scenario/session.ts'
+import { Session } from '../../../core/scenario/session.ts'
 import { type ExampleOptions, playExample } from './exampleRun.ts'
 import { continueToGoal } from './goalRun.ts'
 import type { PlayedCommand, Point } from './playCell.ts'
@@ -28,7 +28,7 @@ export function subjectOf(
   if (session.run === null) return null
   const { model, moments } = session.run
   const includes = (point: Point): boolean => point.model === model && moments[point.steps - 1] === point.last
-  const searches = commands.filter(({ words }) => effectOf(words[0]!, session.commands) === 'searches')
+  const searches = commands.filter(({ result }) => result.command?.effect === 'searches')
   const copy = new Session(session)
   for (const search of searches) {
     const counterexample = verdictViews(search.result.view).find(({ token }) => token !== null)
@@ -41,7 +41,12 @@ export function subjectOf(
   }
   const search = searches.findLast((one) => includes(one) && one.steps === moments.length)
   const own = { session, search: null, counterexample: null, example: null, includes }
-  if (search === undefined || !search.result.verdicts.every(({ kind }) => kind === 'held')) return own
+  if (
+    search === undefined ||
+    search.result.verdicts.length === 0 ||
+    !search.result.verdicts.every(({ kind }) => kind === 'held')
+  )
+    return own
   copy.run = session.run
   const played = playExample(copy, search, options)
   const properties = search.result.verdicts.map(({ property }) => property)

@@ -37,7 +37,7 @@ export function playCell(
   }
   const before = point()
   const commands: PlayedCommand[] = []
-  session.onResult = (line, result) => commands.push({ ...point(), words: line.trim().split(/\s+/), result })
+  session.onResult = (words, result) => commands.push({ ...point(), words, result })
   try {
     return { before, commands, played: catchError(LineProblem, () => playRequiring(session, lines, occurs)) }
   } finally {

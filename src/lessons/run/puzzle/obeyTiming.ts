@@ -10,12 +10,13 @@ import { assumesAccurateTimeouts } from '../../../core/world/timing.ts'
  * Returns whether the learner may lose messages that could arrive, which makes a timeout just as wrong.
  */
 export function obeyTiming(session: Session, solution: readonly string[]): boolean {
-  const opening = session.current
+  const { current: opening, script } = session
   if (!assumesAccurateTimeouts(opening.model)) return true
   const start = opening.moments.length
   for (const line of solution) catchError(ScenarioProblem, () => session.execute(line))
   const solved = session.current
   session.run = opening
+  session.script = script
   if (earlyTimer(solved, start) !== null) return true
   session.guard = (run) => {
     if (run.model === opening.model && earlyTimer(run, start) !== null)

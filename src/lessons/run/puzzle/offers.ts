@@ -4,14 +4,15 @@ import type { Scene } from '../../../core/base/views/scene.ts'
 import { labelOf, messageLabel } from '../../../core/draw/labels.ts'
 import { moveLabel, timerLabel } from '../../../core/draw/moveLabels.ts'
 import type { Body } from '../../../core/node/node.ts'
-import { sendableLabels } from '../../../core/scenario/commands/byzantineTells.ts'
 import { moveCommand } from '../../../core/scenario/commands/moveCommands.ts'
+import { sendableLabels } from '../../../core/scenario/faults/byzantineTells.ts'
 import { ScenarioProblem } from '../../../core/scenario/problem.ts'
 import type { Session } from '../../../core/scenario/session.ts'
 import type { Choice } from '../../../core/world/choice.ts'
 import { isFault, isFaultKind } from '../../../core/world/choiceKinds.ts'
 import { clusterIn, type MessageDetails, type TimerDetails } from '../../../core/world/clusterDetails.ts'
 import type { StepRecord } from '../../../core/world/draft.ts'
+import { isPartitioned } from '../../../core/world/faults/links.ts'
 import { replacementLies } from '../../../core/world/lies.ts'
 import type { Model } from '../../../core/world/model.ts'
 import { isPowerMove, movesOn, type PossibleMove, possibleMoves } from '../../../core/world/possibleMoves.ts'
@@ -79,7 +80,7 @@ function attempt(session: Session, line: string): StepRecord | null {
 /** Whether a command would only repeat the current partition. */
 function isInForce(session: Session, line: string): boolean {
   const latest = session.current.moments.findLast(({ choice }) => choice.kind === 'cut')
-  if (latest === undefined || session.world.cut.length === 0) return false
+  if (latest === undefined || !isPartitioned(session.world)) return false
   return JSON.stringify(attempt(session, line)?.choice) === JSON.stringify(latest.choice)
 }
 

@@ -6,7 +6,7 @@ import { narrate } from '../../../core/draw/figure/narrate.ts'
 import { sceneAt, sceneWithClocks } from '../../../core/draw/figure/sceneAt.ts'
 import { stepFacts } from '../../../core/draw/figure/stepFacts.ts'
 import { arrowRows } from '../../../core/draw/live/paintLinks.ts'
-import { CHALLENGE_HELP } from '../../../core/scenario/commands/challengeHelp.ts'
+import { CHALLENGE_HELP, executeMove } from '../../../core/scenario/commands/challengeHelp.ts'
 import { explainProblem, play } from '../../../core/scenario/play.ts'
 import { ScenarioProblem } from '../../../core/scenario/problem.ts'
 import type { Run, SearchObserver, Session } from '../../../core/scenario/session.ts'
@@ -113,7 +113,7 @@ function playLines(
   for (const line of lines) {
     const before = session.world
     try {
-      const { view, note } = line === 'help' ? HELP : session.execute(line)
+      const { view, note } = line === 'help' ? HELP : executeMove(session, line)
       const isMove = session.world !== before
       if (isMove) moves.push(line)
       output = view ?? (isMove || note === null ? null : linesView(note))

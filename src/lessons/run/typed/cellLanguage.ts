@@ -1,7 +1,6 @@
-/** Decides from its text whether a notebook's code cell is a scenario or TypeScript. */
-import { settingsIn } from '../../../core/scenario/prompt/changeSettings.ts'
-import { findVerb } from '../../../core/scenario/prompt/verbs.ts'
-import { findCommand, type Session } from '../../../core/scenario/session.ts'
+/** Decides from its text whether a line at a prompt, or a notebook's code cell, is a scenario or TypeScript. */
+import { findFixedCommand, selectCommand } from '../../../core/scenario/selectCommand.ts'
+import type { Command, Session } from '../../../core/scenario/session.ts'
 import type { RunCell } from '../../format/lesson.ts'
 import { mayBeTypeScript } from '../prompt/typescriptLines.ts'
 
@@ -10,20 +9,30 @@ export function findFirstStatement(text: string): string {
   return /^ *[^\s#].*/m.exec(text)?.[0].trim() ?? ''
 }
 
-/**
- * The first statement decides, in the prompt's order: a command, a `declared` name, a setting, TypeScript, and any other
- * line of the prompt. Only a `session` with a run knows the settings and the verbs.
- */
+/** The first statement decides. Only a `session` with a run knows the settings and the verbs. */
 export function chooseCellLanguage(
   text: string,
   session: Session,
   declared: readonly string[],
 ): RunCell['kind'] {
-  const line = findFirstStatement(text)
-  const [word = ''] = line.split(/\s/, 1)
-  if (line === '' || findCommand(session.commands, word) !== undefined) return 'scenario'
-  if (declared.includes(/^[\w$]+/.exec(line)?.[0] ?? '')) return 'ts'
-  // A verb may be a keyword too, as `delete` is.
-  const isVerb = findVerb(session, word) !== undefined && !/[.[(]/.test(line)
-  return isVerb || settingsIn(line, session) !== null || !mayBeTypeScript(line) ? 'scenario' : 'ts'
+  return chooseLineLanguage(findFirstStatement(text), session, (name) => declared.includes(name))
+}
+
+/** The order is a command that nothing can hide, a name that TypeScript `declares`, the rest of the language, and TypeScript. */
+export function chooseLineLanguage(
+  line: string,
+  session: Session,
+  declares: (name: string) => boolean,
+): RunCell['kind'] {
+  const [, word = '', name = ''] = /^\s*(([\w$]*)[^\s#]*)/.exec(line)!
+  if (word === '' || findFixedCommand(session.commands, word) !== undefined) return 'scenario'
+  if (declares(name)) return 'ts'
+  if (!mayBeTypeScript(line)) return 'scenario'
+  const command = selectCommand<Session, Command>(session, line)?.command
+  // A verb may be a keyword too, as `delete` is, and `nodes` or `n1.log` is a value as well as a look.
+  const isCode =
+    command?.name === 'LOOK'
+      ? !line.trim().endsWith('?')
+      : command?.name !== 'NAME=VALUE' && /^\s*\w+\s*[=([]|^\s*delete\s+\w+[.[]/.test(line)
+  return command === undefined || isCode ? 'ts' : 'scenario'
 }

@@ -4,6 +4,7 @@ import { grouped } from '../../../core/base/text/localizableText.ts'
 import { replay } from '../../../core/run/replay.ts'
 import { apply, begin } from '../../../core/world/apply.ts'
 import { type Choice, parcelOf } from '../../../core/world/choice.ts'
+import { isCut } from '../../../core/world/faults/links.ts'
 import type { Model } from '../../../core/world/model.ts'
 import type { Envelope, World } from '../../../core/world/world.ts'
 import { currentRun, type RecordedRun } from '../checkRun.ts'
@@ -164,8 +165,8 @@ function isSame(a: Envelope, b: Envelope): boolean {
   return a.from === b.from && a.to === b.to && canonicalText(a.body) === canonicalText(b.body)
 }
 
-function isBetweenNodes(model: Model, { nodes, cut }: World, { from, to }: Envelope): boolean {
-  return model.nodes[from] !== undefined && nodes[to]?.up === true && !cut.includes(`${from}>${to}`)
+function isBetweenNodes(model: Model, state: World, { from, to }: Envelope): boolean {
+  return model.nodes[from] !== undefined && state.nodes[to]?.up === true && !isCut(state, from, to)
 }
 
 function firstOfEachType(network: readonly Envelope[]): readonly Envelope[] {

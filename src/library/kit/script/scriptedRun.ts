@@ -16,8 +16,9 @@ import {
   parcelOf,
 } from '../../../core/world/choice.ts'
 import type { StepRecord } from '../../../core/world/draft.ts'
+import { isCut } from '../../../core/world/faults/links.ts'
+import { oneWayLinks } from '../../../core/world/faults/oneWay.ts'
 import type { Model } from '../../../core/world/model.ts'
-import { oneWayLinks } from '../../../core/world/oneWay.ts'
 import type { Envelope, World } from '../../../core/world/world.ts'
 import { currentRun } from '../checkRun.ts'
 import { brokenRule, type CheckFailure, handlerFailure, type TaskRule } from '../failure/checkFailure.ts'
@@ -391,7 +392,7 @@ export class ScriptedRun {
 
   private reachable({ from, to }: Envelope): boolean {
     const node = this.world.nodes[to]
-    return node?.up !== false && node?.paused !== true && !this.world.cut.includes(`${from}>${to}`)
+    return node?.up !== false && node?.paused !== true && !isCut(this.world, from, to)
   }
 
   private nextDue(untilUs: number): Choice | null {

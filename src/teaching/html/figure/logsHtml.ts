@@ -1,8 +1,9 @@
 /** Draws the nodes' logs at one step of a run, with the latest message under the indexes that it carries. */
 
-import { t, tn } from '../../../core/base/text/language.ts'
+import { say, t, tn } from '../../../core/base/text/language.ts'
 import type { Scene, SceneMessage, SceneNode } from '../../../core/base/views/scene.ts'
 import { conflictsOf, entryAt } from '../../../core/draw/logChanges.ts'
+import { describeDelay } from '../../../core/draw/networkNotes.ts'
 import { variableRows } from '../../../core/draw/shown/variableRows.ts'
 import { statusLetter } from '../../../core/draw/statusTerm.ts'
 import { escapeXml } from '../../../core/draw/svg/svgParts.ts'
@@ -146,7 +147,7 @@ function packetOf({ from, to, label, fate, carries }: SceneMessage, { log, logSt
 }
 
 /** Describes the cuts that no wall shows, and the messages other than the `featured` one. */
-function notesOf({ nodes, cuts, messages }: Scene, featured: number | undefined): string[] {
+function notesOf({ nodes, cuts, messages, slow = [] }: Scene, featured: number | undefined): string[] {
   const sides = new Map(nodes.map(({ name, side }) => [name, side]))
   const isWalled = ({ from, to }: Pick<SceneMessage, 'from' | 'to'>): boolean =>
     sides.get(from) !== sides.get(to)
@@ -156,6 +157,7 @@ function notesOf({ nodes, cuts, messages }: Scene, featured: number | undefined)
       .map(({ from, to, isOneWay }) =>
         isOneWay ? t("{from} can't reach {to}", { from, to }) : t('{from}–{to} cut', { from, to }),
       ),
+    ...slow.map((one) => say(describeDelay(one))),
     ...messages
       .filter((one) => one.id !== featured && !(one.fate === 'cut' && isWalled(one)))
       .map(({ from, to, label, fate }) => {

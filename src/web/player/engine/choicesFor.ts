@@ -8,7 +8,10 @@ import {
 } from '../../../core/draw/live/liveActions.ts'
 import { type Choice, linksBetween } from '../../../core/world/choice.ts'
 import { clusterIn } from '../../../core/world/clusterDetails.ts'
-import { oneWayLinks } from '../../../core/world/oneWay.ts'
+import { isPartitioned, isSlowNode } from '../../../core/world/faults/links.ts'
+import { oneWayLinks } from '../../../core/world/faults/oneWay.ts'
+import { healLinksOf, listRepairs } from '../../../core/world/faults/repairs.ts'
+import { SLOW_MS } from '../../../core/world/moveKinds.ts'
 import { movesOn, possibleMoves } from '../../../core/world/possibleMoves.ts'
 import type { Action } from '../messages.ts'
 import { WORDS } from '../words.ts'
@@ -23,14 +26,23 @@ export function choicesFor(action: Action, { recording: { model }, world, view }
     return [choice]
   }
   const moves = possibleMoves(clusterIn(model, world))
-  const heal: Choice[] = world.cut.length > 0 ? [{ kind: 'heal' }] : []
+  const heal: Choice[] = isPartitioned(world) ? [healLinksOf(world, world.cut)] : []
   switch (action.kind) {
     case 'request':
       return taking(sendRequest)
     case 'partition':
       return taking(togglePartition)
     case 'repair':
-      return [{ kind: 'repair' }]
+      return listRepairs(world)
+    case 'slow': {
+      const links = linksBetween([[action.node], names.filter((name) => name !== action.node)])
+      if (names.length < 2) return taking(togglePartition)
+      return [
+        isSlowNode(world, action.node)
+          ? healLinksOf(world, links)
+          : { kind: 'slow', links, byUs: SLOW_MS * 1000 },
+      ]
+    }
     case 'isolate': {
       if (names.length < 2) return taking(togglePartition)
       const away = cutOffNodes(view)

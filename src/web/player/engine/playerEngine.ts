@@ -3,18 +3,20 @@
 import { messageOf } from '../../../core/base/errors.ts'
 import { say, sayScene } from '../../../core/base/text/language.ts'
 import { ellipsize } from '../../../core/base/text/text.ts'
-import { toned, type View } from '../../../core/base/views/view.ts'
+import { toned } from '../../../core/base/views/view.ts'
 import { previewOf } from '../../../core/draw/live/previewOf.ts'
 import { storyOf } from '../../../core/run/trace/token.ts'
+import { findCounterexample } from '../../../core/scenario/counterexample.ts'
+import { joinEntries } from '../../../core/scenario/lines/script.ts'
+import { findLastingForm } from '../../../core/scenario/play.ts'
 import { type Offer, ScenarioProblem } from '../../../core/scenario/problem.ts'
 import { answerLine } from '../../../core/scenario/prompt/answerLine.ts'
 import { completePrompt } from '../../../core/scenario/prompt/completePrompt.ts'
-import { findCounterexample } from '../../../core/scenario/prompt/findings.ts'
 import { listNextLines } from '../../../core/scenario/prompt/offers.ts'
-import { changedSince, replayRun } from '../../../core/scenario/replayRun.ts'
-import { NOTHING, type Run, type Session } from '../../../core/scenario/session.ts'
+import { selectCommand } from '../../../core/scenario/selectCommand.ts'
+import { type Command, NOTHING, type Run, type Session } from '../../../core/scenario/session.ts'
 import { type PlayedPart, playPart } from '../../../lessons/gallery/playPart.ts'
-import type { PlayerReply, PlayerRequest, PlayerScene, Start } from '../messages.ts'
+import type { Action, PlayerReply, PlayerRequest, PlayerScene, Start } from '../messages.ts'
 import { WORDS } from '../words.ts'
 import { choicesFor } from './choicesFor.ts'
 import { findBug } from './findBug.ts'
@@ -22,6 +24,7 @@ import { checkSize, MAX_STEPS } from './limits.ts'
 import { outputOf, panelOf } from './panels.ts'
 import { Playhead } from './playhead.ts'
 import { Recording } from './recording.ts'
+import { addSteps, catchUp, foldScript, openStory, shareRun } from './runLines.ts'
 import { sceneOf } from './sceneOf.ts'
 
 /** The real time for which a cluster must be quiet before the engine sends another request. */
@@ -87,7 +90,7 @@ export class PlayerEngine {
         this.recorded = 0
         this.part = null
         if (request.action.kind === 'request' && this.requestsLeft > 0) this.requestsLeft--
-        return this.watching(() => this.playhead.take(choicesFor(request.action, this.playhead)))
+        return this.watching(() => this.act(request.action))
       case 'execute':
         return this.execute(request.line, request.width)
       case 'complete':
@@ -97,7 +100,7 @@ export class PlayerEngine {
       case 'search':
         return findBug(this.playhead.recording)
       case 'share':
-        return { token: this.sessionAtPlayhead().token(this.playhead.waitUntilNow()) }
+        return { token: this.atPlayhead(() => shareRun(this.session, this.playhead.waitUntilNow())) }
     }
   }
 
@@ -113,13 +116,11 @@ export class PlayerEngine {
       for (const line of lines) session.execute(line)
       return session.current
     })
-    if (start.token !== undefined) {
-      const trace = storyOf(start.token)
-      checkSize(trace.names, trace.trace.length)
-      problem = session.batch(() => replayRun(session, trace)) ?? changedSince(session, trace)
-    }
+    if (start.token !== undefined) problem = openStory(session, storyOf(start.token))
     for (const line of start.lines ?? []) session.execute(line)
     const part = start.play === undefined ? null : playPart(session, { ...start, play: start.play })
+    // The visitor hasn't typed a tour's lines, so they are one entry, which `undo` leaves alone.
+    if (start.token === undefined) foldScript(session)
     this.start = start
     this.adoptRun(parts)
     this.part = part
@@ -142,28 +143,56 @@ export class PlayerEngine {
     this.tourPreview = alike.length === 0 ? null : alike.flatMap((part) => previewOf(part, false))
   }
 
-  private sessionAtPlayhead(): Session {
-    this.session.run = this.opened?.recording.upTo(this.opened.at) ?? null
-    return this.session
+  /**
+   * Calls `work` while the session is at the playhead. If that doesn't change the run, the steps after the playhead stay.
+   * Otherwise everything that it has done becomes one entry of the list of lines.
+   */
+  private atPlayhead<T>(work: () => T, rewinds = true): T {
+    const { session, opened } = this
+    if (opened === null) return work()
+    catchUp(session, opened.recording, opened.at)
+    const { run, script } = session
+    if (rewinds && opened.at < session.current.moments.length) session.execute(`goto ${opened.at}`)
+    const here = session.run
+    try {
+      return work()
+    } finally {
+      if (session.run === here) Object.assign(session, { run, script })
+      else if (session.script.length > script.length)
+        session.script = joinEntries(session.script, script.length)
+    }
+  }
+
+  private act(action: Action): void {
+    const { playhead, session } = this
+    const choices = choicesFor(action, playhead)
+    const wait = playhead.waitUntilNow()
+    this.atPlayhead(() => {
+      playhead.take(choices)
+      addSteps(session, [...wait, ...choices])
+    })
   }
 
   /** An empty line gets the offers instead. */
   private complete(line: string): PlayerReply {
-    const session = this.sessionAtPlayhead()
+    const session = this.session.copy()
+    session.run = this.opened?.recording.upTo(this.opened.at) ?? null
     return line === ''
       ? { offers: sayOffers(listNextLines(session)) }
       : { completions: completePrompt(session, line).slice(0, 100) }
   }
 
   private execute(line: string, width: number): PlayerReply {
-    const session = this.sessionAtPlayhead()
-    const before = session.run
-    const { answer, ...result } = answerLine(session, line, 'screen')
+    const { session } = this
+    const [{ answer, ...result }, offers] = this.atPlayhead(() => {
+      const { run, script } = session
+      const answered = answerLine(session, line)
+      if (session.run !== run) this.adoptChange({ run, script })
+      return [answered, answered.offers ?? listNextLines(session)] as const
+    }, selectCommand<Session, Command>(session, line)?.command.name !== 'undo')
     const { view, note, marking } = answer === undefined ? result : { ...NOTHING, view: answer }
-    if (session.run !== before) {
-      this.adoptRun()
-      this.requestsLeft = 0
-    }
+    const found = result.counterexample ?? findCounterexample(view)
+    const lasting = findLastingForm(line, result)
     const output = [
       ...outputOf(view, width),
       ...(note === null ? [] : [{ lines: [toned('dim', say({ text: note, marking }))] }]),
@@ -171,8 +200,20 @@ export class PlayerEngine {
     return {
       ...(this.opened && this.frame()),
       output,
-      offers: sayOffers(result.offers ?? listNextLines(session)),
-      ...counterexampleIn(view),
+      offers: sayOffers(offers),
+      ...(found && { token: found.token, properties: [found.property] }),
+      ...(lasting !== null && { line: lasting }),
+    }
+  }
+
+  /** A run that is too large to play is refused, and the earlier one stays. */
+  private adoptChange(before: Pick<Session, 'run' | 'script'>): void {
+    try {
+      this.adoptRun()
+      this.requestsLeft = 0
+    } catch (error) {
+      Object.assign(this.session, before)
+      throw error
     }
   }
 
@@ -247,13 +288,6 @@ export class PlayerEngine {
   }
 }
 
-/** Leaves out the lines that only the terminal answers. */
 function sayOffers(offers: readonly Offer[]): NonNullable<PlayerReply['offers']> {
-  return offers.flatMap(({ line, says }) => (line === 'settings' ? [] : [{ line, says: say(says) }]))
-}
-
-/** Returns the first counterexample in a command's output. */
-function counterexampleIn(view: View | null): Pick<PlayerReply, 'token' | 'properties'> | undefined {
-  const found = findCounterexample(view)
-  return found && { token: found.token, properties: [found.property] }
+  return offers.map(({ line, says }) => ({ line, says: say(says) }))
 }

@@ -6,6 +6,7 @@ import { followStep, observerOf } from '../../../core/draw/observed/observedTile
 import type { Taken } from '../../../core/run/playback.ts'
 import type { Run } from '../../../core/scenario/session.ts'
 import type { StepRecord } from '../../../core/world/draft.ts'
+import { isPartitioned } from '../../../core/world/faults/links.ts'
 import type { Model } from '../../../core/world/model.ts'
 import type { AnyProperty } from '../../../core/world/property.ts'
 import { defaultProperties } from '../../../core/world/protocol.ts'
@@ -98,14 +99,13 @@ export class Recording {
   /** Adds the latest state to the history. */
   private note(): void {
     const from = this.steps
-    const { cut } = this.worlds[from]!
     for (const [i, node] of chronicleAt(this, from).nodes.entries()) {
       const { mood } = node
       const look = mood === 'down' || mood === 'paused' || mood === 'leads' ? mood : 'plain'
       const [last, hue] = [this.lanes[i]!.at(-1), nodeHue(node)]
       if (last?.look !== look || last.hue !== hue) this.lanes[i]!.push({ from, hue, look })
     }
-    const isOn = cut.length > 0
+    const isOn = isPartitioned(this.worlds[from]!)
     if (isOn !== (this.partitions.at(-1)?.isOn ?? false))
       this.partitions = [...this.partitions, { from, isOn }]
   }

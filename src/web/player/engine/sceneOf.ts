@@ -10,6 +10,7 @@ import { pictureKinds } from '../../../core/draw/pictures/runPicture.ts'
 import { arrowText, saySpaceTime } from '../../../core/draw/spaceTime/spaceTimeWords.ts'
 import { ideaOf } from '../../../core/ideas/ideaOf.ts'
 import { playNext } from '../../../core/run/playback.ts'
+import { isPartitioned, isSlowNode } from '../../../core/world/faults/links.ts'
 import { choiceSentence } from '../../../core/world/stepWording.ts'
 import type { PlayedPart } from '../../../lessons/gallery/playPart.ts'
 import type { PlayerScene } from '../messages.ts'
@@ -43,11 +44,12 @@ export function sceneOf(playhead: Playhead, english: LiveView, part: PlayedPart 
       ...node,
       timer: view.nodes[i]!.timer,
       isCutOff: away.includes(node.name),
+      isSlow: isSlowNode(world, node.name),
     })),
     messages: drawn.messages.flatMap((one) =>
       inFlight.has(one.id) ? [{ ...one, ...inFlight.get(one.id)! }] : [],
     ),
-    isPartitioned: world.cut.length > 0,
+    isPartitioned: isPartitioned(world),
     narration: ellipsize(cue?.sentence ?? '', 400),
     events: (isStepwise ? stepEvents(playhead, view.events) : timedEvents(view.events))
       .slice(-MAX.events)

@@ -1,7 +1,5 @@
-/** Tests the prompt's own words and short forms, and that released lines keep their meaning. */
+/** Tests the short forms of the language, and what a prompt answers. */
 import { describe, expect, test } from 'vitest'
-import { newSession } from '../../../../cli/course/kernels/newSession.ts'
-import { play } from '../../../../src/core/scenario/play.ts'
 import { answerLine } from '../../../../src/core/scenario/prompt/answerLine.ts'
 import { completePrompt } from '../../../../src/core/scenario/prompt/completePrompt.ts'
 import { Typist } from './typist.ts'
@@ -23,27 +21,45 @@ test.each([
   ['crash n2 for 2s', ['crash n2', 'run 2000ms', 'restart n2']],
   ['skew n2 +2s', ['clock n2 +2s']],
   ['wait 2 seconds', ['run 2000ms']],
+  ['delay n1 -> n2 50ms', ['slow n1->n2 50ms']],
+  ['delay messages to n2 by 50ms', ['slow n1 n3 > n2 50ms']],
+  ['make n2 slow', ['slow n2']],
+  ['restart n2 with an empty disk', ['wipe n2']],
+  ['n2 reads x', ['read x at n2']],
+  ['run until a leader is elected', []],
+  ['fire timeout on n2', ['fire n2 election']],
+  ['timeout n2', ['fire n2 election']],
+  ['pause n2 n3', ['pause n2', 'pause n3']],
+  ['pause leader for 1s', ['pause n1', 'run 1s', 'resume n1']],
   ['status', ['show cluster']],
   ['reset', ['goto 0']],
   ['cluster raft 5', ['cluster raft-kv n1 n2 n3 n4 n5']],
   ['n1', []],
   ['why', []],
 ])('%s stands for %j', (line, commands) => {
-  expect(afterWrite().translate(line)).toEqual(commands)
+  const [short, long] = [afterWrite(), afterWrite()]
+  short.type(line)
+  long.type(...commands)
+  expect(short.session.world).toEqual(long.session.world)
 })
 
 test('reconnecting one node leaves another cut off', () => {
   const typist = afterWrite()
   typist.type('isolate n2', 'isolate n3')
-  expect(typist.translate('reconnect n3')).toEqual(['heal', 'partition n1 n3 | n2'])
-  expect(typist.translate('reconnect n2')).toEqual(['heal'])
+  typist.type('reconnect n3')
+  expect(typist.session.world.cut).toEqual(['n1>n2', 'n2>n1', 'n2>n3', 'n3>n2'])
+  typist.type('reconnect n2')
+  expect(typist.session.world.cut).toEqual([])
 })
 
 describe('a message', () => {
   test('is selected by its turn or by its route', () => {
     const typist = new Typist('lock-store')
-    expect(typist.translate('delay bob lock 500ms')).toEqual(['delay acquire lock from bob by 500ms'])
-    expect(typist.translate('drop next')).toEqual(['drop acquire lock from ann'])
+    typist.type('delay next bob lock 500ms', 'drop next')
+    expect(typist.session.current.moments.map(({ choice }) => choice)).toMatchObject([
+      { kind: 'delay', parcel: { from: 'bob', to: 'lock' }, byUs: 500_000 },
+      { kind: 'drop', parcel: { from: 'ann', to: 'lock' } },
+    ])
     expect(typist.fail('drop ann->store').offers[0]).toBe('partition ann > store')
   })
 
@@ -51,7 +67,9 @@ describe('a message', () => {
     const typist = new Typist('gossip')
     typist.type('send put x one', 'dup next', 'request client a put value=two')
     expect(typist.type('drop value=two')).toMatch(/value=two +lost/)
-    expect(typist.translate('deliver every put')).toHaveLength(2)
+    const steps = typist.session.current.moments.length
+    typist.type('deliver every put')
+    expect(typist.session.current.moments).toHaveLength(steps + 2)
   })
 
   test('is not selected by a value that was meant as its number', () => {
@@ -72,27 +90,25 @@ test('a setting shows the repeated run from where it differs', () => {
   expect(typist.type('begin', 'votes=no')).toMatch(/From step 3 on.*yes=false.*decision=abort/s)
 })
 
-test('a bare check saves a command with the same verdict', () => {
+test('check is the full check, and check quick leaves out what needs a settled run', () => {
   const typist = new Typist('leases')
   typist.type('a get')
-  const [command] = typist.translate('check')
-  expect(typist.session.execute(command!).verdicts.map(({ kind }) => kind)).toEqual(Array(6).fill('held'))
+  const judge = (line: string) => typist.session.execute(line).verdicts.map(({ kind }) => kind)
+  expect(judge('check')).toContain('broken')
+  expect(judge('check quick')).toEqual(Array(6).fill('held'))
 })
 
 test.each([
   ['run until preCommit', 'goto 6'],
   ['crash c', 'detector=timeout'],
-  ['pause p1 p2', 'pause p2'],
-  ['pause p1 2s', 'run 2s'],
-  ['deliver all vote', 'undo'],
-])('%s is a trap, after which the screen offers %s', (line, meant) => {
+])('%s is a trap, after which the prompt offers %s', (line, meant) => {
   const typist = new Typist('three-phase-commit')
   typist.type('send begin')
-  expect(answerLine(typist.session, line, 'screen').offers![0]!.line).toBe(meant)
+  expect(answerLine(typist.session, line).offers![0]!.line).toBe(meant)
 })
 
 test('a role names its node', () => {
-  expect(new Typist('two-phase-commit').translate('kill coordinator')).toEqual(['crash tm'])
+  expect(new Typist('two-phase-commit').type('kill coordinator')).toMatch(/tm +crash/)
   const typist = afterWrite()
   expect(typist.type('who is the leader?')).toMatch(/^n1 .* term 1/)
   expect(typist.type('isolate n1', 'run 1s', 'leader')).toMatch(/^n[23] .*\nn1 also/)
@@ -130,16 +146,21 @@ test('why says what keeps a node in its status', () => {
 })
 
 describe('undo', () => {
-  test.each(['write x 2', 'kill n1', 'run 1s', 'reset', 'break 1', 'preVote=true', 'cluster paxos'])(
-    'takes back %s',
-    (line) => {
-      const typist = afterWrite()
-      const { world } = typist.session
-      expect(typist.type(line, 'why', 'undo')).toContain(line)
-      expect(typist.session.world).toEqual(world)
-      expect(typist.replay()).toEqual(world)
-    },
-  )
+  test.each([
+    'write x 2',
+    'kill n1',
+    'run 1s',
+    'reset',
+    'break forceVote=never',
+    'preVote=true',
+    'cluster paxos',
+  ])('takes back %s', (line) => {
+    const typist = afterWrite()
+    const { world } = typist.session
+    expect(typist.type(line, 'why', 'undo')).toContain(line)
+    expect(typist.session.world).toEqual(world)
+    expect(typist.replay()).toEqual(world)
+  })
 
   test('takes back several lines', () => {
     const typist = afterWrite()
@@ -152,7 +173,7 @@ describe('undo', () => {
   test('stops at the first cluster', () => {
     const typist = afterWrite()
     typist.type('undo')
-    expect(typist.translate('undo')).toEqual([])
+    expect(typist.save('undo')).toEqual([])
   })
 })
 
@@ -170,7 +191,6 @@ describe('a broken rule', () => {
   test('leaves a counterexample that replay goes to', () => {
     const typist = new Typist('deposit')
     expect(typist.type('break 1', 'find', 'replay')).toMatch(/✗ EffectOnce/)
-    expect(typist.offers).not.toContain('fix')
     expect(typist.replay()).toEqual(typist.session.world)
   })
 
@@ -178,8 +198,7 @@ describe('a broken rule', () => {
     const typist = new Typist('deposit rule.isNew=always')
     typist.type('send pay o1', 'deliver pay', 'deliver add', 'drop added')
     expect(typist.type('run 150ms')).toMatch(/✗ EffectOnce/)
-    expect(typist.type('check')).toMatch(/^✗ EffectOnce[^\n]*$/)
-    expect(typist.translate('find')).toEqual([])
+    expect(typist.type('check quick')).toMatch(/^✗ EffectOnce[^\n]*$/)
   })
 })
 
@@ -196,8 +215,7 @@ describe('a line that is not understood', () => {
     ['raft-kv', 'wirte x 1', 'write x 1'],
     ['raft-kv', 'crsh', 'crash n1'],
     ['raft-kv', 'sleep 5', 'run 5s'],
-    ['raft-kv', 'timeout n2', 'fire n2 election'],
-    ['pbft', 'make r1 byzantine', 'byzantine r1'],
+    ['pbft', 'byzantine r0 equivocate', 'send submit A'],
     ['three-phase-commit', 'p1 votes no', 'votes=no'],
     ['causal-broadcast', 'bob send hi', 'bob write hi'],
     ['pbft', 'request x=1', 'submit x=1'],
@@ -206,7 +224,8 @@ describe('a line that is not understood', () => {
     ['raft-kv', 'tick 100', 'run 100ms'],
     ['zookeeper', 'create /app hello', 'write /app hello'],
     ['g-counter', 'b bump 4', 'b add 4'],
-    ['raft-kv', 'shutdown n2', 'crash n2'],
+    ['raft-kv', 'halt n2', 'crash n2'],
+    ['raft-kv', 'rewind to 0', 'reset'],
     ['raft-log', 'get x', 'cluster raft-kv'],
     ['two-phase-commit', 'start transaction', 'begin t1 a'],
   ])('on %s, %s offers %s, and only lines that run', (protocol, line, meant) => {
@@ -227,28 +246,14 @@ describe('a line that is not understood', () => {
 
 test('help and Tab know the verbs', () => {
   const typist = new Typist('raft-kv')
-  expect(typist.type('help')).toMatch(/write KEY VALUE.*undo.*partition/s)
+  expect(typist.type('help')).toMatch(/write KEY VALUE.*^undo/ms)
   expect(typist.type('help cas')).toContain('cas KEY FROM TO')
   expect(completePrompt(typist.session, 'wr')).toEqual(['write'])
   expect(completePrompt(typist.session, 'read x at ')).toEqual(['n1', 'n2', 'n3'])
 })
 
-test('in a pipe, a released line has its released result', () => {
-  const [piped, released] = [newSession(), newSession()]
-  const lines = ['cluster raft-kv', 'check', 'run 500ms', 'request c n1 write', 'step', 'crash leader']
-  for (const line of [...lines, 'partition n1 | n2', 'history', 'help', 'back', 'show cluster'])
-    expect(answerLine(piped, line, 'pipe'), line).toEqual(released.execute(line))
-})
-
-test('a verb works in a pipe', () => {
-  expect(new Typist('raft-kv', 'pipe').type('write x 7', 'read x')).toContain('read_ok value=7')
-})
-
-test("a file refuses a prompt's line, and gives its commands", () => {
-  const lines = ['cluster raft-kv', 'run 500ms', 'write y 2'].map((text, i) => ({ text, line: i + 1 }))
-  expect(() => play(newSession(), lines)).toThrow(
-    '"request client n1 write key=y value=2", "run until reply=write_ok"',
-  )
+test('a read returns what a write has stored', () => {
+  expect(new Typist('raft-kv').type('write x 7', 'read x')).toContain('read_ok value=7')
 })
 
 test.each([
@@ -260,17 +265,26 @@ test.each([
   expect(new Typist(protocol).fail(line).offers[0]).toBe(meant)
 })
 
-test('in a pipe, check accounts for the properties that its table leaves out', () => {
-  const { note } = answerLine(new Typist('raft-log').session, 'check', 'pipe')
+test('check accounts for the properties that its table leaves out', () => {
+  const { note } = answerLine(new Typist('raft-log').session, 'check')
   expect(note).toMatch(/also held so far: \w+; checked only by name: \w+/)
 })
 
-test.each(['show nothing', 'check Nothing', 'explore Nothing', 'kill n9'])(
-  'in a file, %s keeps its own error, because it fails at a prompt too',
-  (line) => {
-    const lines = ['cluster raft-kv', line].map((text, i) => ({ text, line: i + 1 }))
-    const attempt = () => play(newSession(), lines)
-    expect(attempt).toThrow(line.split(' ')[0] === 'kill' ? /"kill"/ : /"nothing"/i)
-    expect(attempt).not.toThrow(/only at a prompt/)
+test.each(['7', 'true', 'null'])(
+  'a picture shows the value %s, and a history without keys is explained',
+  (value) => {
+    expect(new Typist('pbft').type(`submit ${value}`, 'status')).toContain(value)
+    expect(new Typist('raft-kv').type('write null 1')).toContain('needs a key')
   },
 )
+
+test('check says which violated properties the protocol never promised', () => {
+  expect(new Typist('leases').type('a get', 'put 2', 'check')).toMatch(
+    /violated +NeverWaits.*promise .*NeverWaits/s,
+  )
+})
+
+test('run says when first options keep a node from ever being picked', () => {
+  expect(new Typist('swim').type('kill c', 'run 5s')).toContain('pick=random')
+  expect(new Typist('swim').type('kill c', 'run 5s pick=random')).not.toContain('first option')
+})

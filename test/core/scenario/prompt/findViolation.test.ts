@@ -2,8 +2,7 @@
 // @module-tag full
 import { expect, test } from 'vitest'
 import { alternatives, protocols } from '../../../../src/core/protocols/index.ts'
-import { planViolationSearch } from '../../../../src/core/scenario/prompt/findViolation.ts'
-import { KNOWN_VIOLATIONS } from '../../../../src/core/scenario/prompt/knownViolations.ts'
+import { KNOWN_VIOLATIONS, planViolationSearch } from '../../../../src/core/scenario/find/findViolation.ts'
 import type { Progress } from '../../../../src/core/scenario/session.ts'
 import { variant } from '../../../../src/core/world/protocol.ts'
 import { listViolated, listViolatedIfCorrect, startSession } from './violationPlans.ts'

@@ -2,7 +2,7 @@
 import { newSession } from '../../../../cli/course/kernels/newSession.ts'
 import { viewText } from '../../../../src/core/draw/text.ts'
 import { ScenarioProblem } from '../../../../src/core/scenario/problem.ts'
-import { type Audience, answerLine } from '../../../../src/core/scenario/prompt/answerLine.ts'
+import { answerLine } from '../../../../src/core/scenario/prompt/answerLine.ts'
 import { listNextLines } from '../../../../src/core/scenario/prompt/offers.ts'
 
 export class Typist {
@@ -11,17 +11,14 @@ export class Typist {
   /** By default, nothing is wrapped. */
   width = 200
 
-  constructor(
-    cluster: string | null,
-    private readonly audience: Audience = 'screen',
-  ) {
+  constructor(cluster: string | null) {
     if (cluster !== null) this.type(`cluster ${cluster}`)
   }
 
   /** Returns the answer to the last line. */
   type(...lines: string[]): string {
     const answers = lines.map((line) => {
-      const result = answerLine(this.session, line, this.audience)
+      const result = answerLine(this.session, line)
       this.saved.push(...(result.commands ?? [line]))
       const view = result.answer ?? result.view
       return view === null ? (result.note ?? '') : viewText(view, { width: this.width })
@@ -29,8 +26,8 @@ export class Typist {
     return answers.at(-1)!
   }
 
-  /** Returns the commands that the line stands for. */
-  translate(line: string): string[] {
+  /** Returns what a notebook saves for the line. */
+  save(line: string): string[] {
     const from = this.saved.length
     this.type(line)
     return this.saved.slice(from)
@@ -51,7 +48,7 @@ export class Typist {
     return listNextLines(this.session).map(({ line }) => line)
   }
 
-  /** Returns the state that the saved commands lead to in the plain scenario language. */
+  /** Returns the state that the saved lines lead to. */
   replay() {
     const session = newSession()
     for (const command of this.saved) session.execute(command)

@@ -2,6 +2,7 @@
 import { describe, expect, test } from 'vitest'
 import { protocols } from '../../../../src/core/protocols/index.ts'
 import { listVerbOffers } from '../../../../src/core/scenario/prompt/offers.ts'
+import { bodyText } from '../../../../src/core/world/choice.ts'
 import { Typist } from './typist.ts'
 
 const lastRow = (answer: string) => answer.split('\n').at(-1)
@@ -25,26 +26,32 @@ test('a write survives the crash of its leader', () => {
 })
 
 test.each([
-  ['raft-kv', 'write x 1', 'request client n1 write'],
-  ['raft-kv', 'SET y 2', 'request client n1 write key=y value=2'],
-  ['raft-kv', 'put y=2', 'request client n1 write key=y value=2'],
-  ['raft-kv', 'write value=2 key=y', 'request client n1 write key=y value=2'],
-  ['raft-kv', 'write y "a b"', 'request client n1 write key=y value="a b"'],
-  ['raft-kv', 'write y 2 at n3', 'request client n3 write key=y value=2'],
-  ['raft-kv', 'get y @n2', 'request client n2 read key=y'],
-  ['raft-kv', 'n2.get y', 'request client n2 read key=y'],
-  ['raft-kv', 'n2 get y', 'request client n2 read key=y'],
-  ['raft-kv', 'cas y 1 2', 'request client n1 cas key=y from=1 to=2'],
-  ['raft-log', 'set y 2', 'request client n1 submit command=y=2'],
-  ['g-counter', 'INCR b', 'request client b add'],
-  ['gossip', 'put y 2 on b', 'request client b put key=y value=2'],
+  ['raft-kv', 'write x 1', 'n1 write'],
+  ['raft-kv', 'SET y 2', 'n1 write key=y value=2'],
+  ['raft-kv', 'put y=2', 'n1 write key=y value=2'],
+  ['raft-kv', 'write value=2 key=y', 'n1 write key=y value=2'],
+  ['raft-kv', 'write y "a b"', 'n1 write key=y value=a b'],
+  ['raft-kv', 'write y 2 at n3', 'n3 write key=y value=2'],
+  ['raft-kv', 'get y @n2', 'n2 read key=y'],
+  ['raft-kv', 'n2.get y', 'n2 read key=y'],
+  ['raft-kv', 'n2 get y', 'n2 read key=y'],
+  ['raft-kv', 'cas y 1 2', 'n1 cas from=1 key=y to=2'],
+  ['raft-log', 'set y 2', 'n1 submit command=y=2'],
+  ['g-counter', 'INCR b', 'b add'],
+  ['gossip', 'put y 2 on b', 'b put key=y value=2'],
 ])('on %s, %s sends its request', (protocol, line, request) => {
-  expect(new Typist(protocol).translate(line).join('\n')).toContain(request)
+  const typist = new Typist(protocol)
+  typist.type(line)
+  const sent = typist.session.current.moments.flatMap(({ choice }) =>
+    choice.kind === 'request' ? [`${choice.to} ${bodyText(choice.body)}`] : [],
+  )
+  expect(sent.join('\n')).toContain(request)
 })
 
 test.each([
   ['write 5', 'a value is missing'],
   ['write x 1 2', 'one value too many'],
+  ['write x 1 w=2', 'no field "w"'],
 ])('%s is refused, and changes nothing', (line, says) => {
   const typist = new Typist('raft-kv')
   const { run } = typist.session
@@ -71,6 +78,10 @@ describe('a request without a reply', () => {
     [['pause n2', 'pause n3'], /^\? .*n2, which is paused/],
   ])('says what it waits for after %j', (faults, says) => {
     expect(lastRow(new Typist('raft-kv').type('write x 1', ...faults, 'write x 2 at n1'))).toMatch(says)
+  })
+
+  test('blames no partition for a message that was dropped', () => {
+    expect(new Typist('single-copy-register').type('drop next put_ok', 'put A')).toMatch(/put_ok .* was lost/)
   })
 
   test('counts the messages that were lost', () => {

@@ -1,7 +1,7 @@
 /** Plans a search for a violation, and executes the plan with the broken rules and with the correct ones. */
 import { alternatives, protocols } from '../../../../src/core/protocols/index.ts'
 import { commands } from '../../../../src/core/scenario/commands/index.ts'
-import { replaceRules } from '../../../../src/core/scenario/prompt/rehearsal.ts'
+import { replaceRules } from '../../../../src/core/scenario/find/rehearsal.ts'
 import { Session } from '../../../../src/core/scenario/session.ts'
 
 export function startSession(lines: readonly string[], own = protocols): Session {

@@ -2,6 +2,7 @@
 import { t } from '../../../../core/base/text/language.ts'
 import type { Scene, SceneNode } from '../../../../core/base/views/scene.ts'
 import { textPixels } from '../../../../core/draw/svg/textPixels.ts'
+import { endsOf } from '../../../../core/world/faults/links.ts'
 
 /** Widths are in pixels. */
 export interface Survey {
@@ -42,7 +43,7 @@ export function pairKey(a: string, b: string): string {
 /** Adds the scenes to `survey`, which only ever grows, and returns it. */
 export function surveyScenes(scenes: readonly Scene[], survey: Survey = emptySurvey()): Survey {
   for (const node of new Set(scenes.flatMap(({ nodes }) => nodes))) addNode(survey, node)
-  for (const { nodes, clients, messages, cuts } of scenes) {
+  for (const { nodes, clients, messages, cuts, slow = [] } of scenes) {
     for (const { name, to, request, reply } of clients) {
       if (!survey.clients.has(name) && survey.clients.size === MAX_CLIENTS) continue
       const client = survey.clients.get(name) ?? { nodes: new Set(), request: 0, reply: 0 }
@@ -57,6 +58,7 @@ export function surveyScenes(scenes: readonly Scene[], survey: Survey = emptySur
     // A partition also cuts pairs that would never talk, such as two participants.
     for (const { from, to } of cuts)
       if (survey.roles.size === 1 || sides.get(from) === sides.get(to)) addLink(survey, from, to, '')
+    for (const link of slow.flatMap(({ links }) => links)) addLink(survey, ...endsOf(link), '')
     if (cuts.length > 0) survey.splits.set([...sides.values()].join(), sides)
     const kinds = new Set(messages.map(({ from, to, label }) => [from, to, label].join()))
     survey.traffic = Math.max(survey.traffic, kinds.size)

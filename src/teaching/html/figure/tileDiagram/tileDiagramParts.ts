@@ -7,6 +7,7 @@ import type { Label, Labels, Pill } from './placeLabels.ts'
 import { pairKey } from './survey.ts'
 import { clientHtml, nodeTile } from './tileHtml.ts'
 import type { TileLayout } from './tileLayout.ts'
+import { routeOf } from './walls.ts'
 
 export interface Part {
   readonly key: string
@@ -57,8 +58,8 @@ function pathOf(curve: Curve): string {
   return `M${start}Q${control} ${end}`
 }
 
-/** Draws only the links that the scene uses: for a message, for a request, or to carry a short wall. */
-function linksHtml({ curveOf }: TileLayout, { nodes, clients, messages, cuts }: Scene): string {
+/** Draws only the links that the scene uses: for a message, for a request, to carry a short wall, or because they are slow. */
+function linksHtml({ curveOf }: TileLayout, { nodes, clients, messages, cuts, slow }: Scene): string {
   const sides = new Map(nodes.map(({ name, side }) => [name, side]))
   const paths = (links: readonly Pick<SceneMessage, 'from' | 'to'>[]): string =>
     [...new Map(links.map(({ from, to }) => [pairKey(from, to), curveOf(from, to)])).values()]
@@ -70,7 +71,10 @@ function linksHtml({ curveOf }: TileLayout, { nodes, clients, messages, cuts }: 
     ...cuts.filter(({ from, to }) => sides.get(from) === sides.get(to)),
     ...messages.filter(({ fate }) => fate !== 'arrives'),
   ])
-  return `<svg aria-hidden="true"><path d="${open}"/><path class="st-cut" d="${broken}"/></svg>`
+  const delayed = slow
+    ? `<path class="st-slow" d="${paths(slow.flatMap(({ links }) => links.map(routeOf)))}"/>`
+    : ''
+  return `<svg aria-hidden="true">${delayed}<path d="${open}"/><path class="st-cut" d="${broken}"/></svg>`
 }
 
 function nodePart({ tiles, shapes }: TileLayout, node: SceneNode, before: SceneNode): Part {

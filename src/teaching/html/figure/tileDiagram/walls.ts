@@ -1,6 +1,8 @@
 /** Finds the walls that show a scene's partition, and the words that explain them. */
-import { t } from '../../../../core/base/text/language.ts'
+import { say, t } from '../../../../core/base/text/language.ts'
 import type { Scene, SceneCut } from '../../../../core/base/views/scene.ts'
+import { describeDelay } from '../../../../core/draw/networkNotes.ts'
+import { endsOf } from '../../../../core/world/faults/links.ts'
 import { type Box, boxAround, clamp, overlaps, type Point, pointOn } from './geometry.ts'
 import { SHARES, type TileLayout } from './tileLayout.ts'
 
@@ -15,10 +17,13 @@ const THICKNESS = 10
 const BARRIER = 44
 
 /** One wall runs between the sides of a partition. A cut inside a side is a short wall across its link. */
-export function wallsOf(layout: TileLayout, { nodes, cuts }: Scene): Wall[] {
+export function wallsOf(layout: TileLayout, { nodes, cuts, slow = [] }: Scene): Wall[] {
   const sideOf = new Map(nodes.map(({ name, side }) => [name, side]))
   const isInside = ({ from, to }: SceneCut): boolean => sideOf.get(from) === sideOf.get(to)
-  const barriers = cuts.filter(isInside).flatMap((cut) => barrierOf(layout, cut) ?? [])
+  const barriers = [
+    ...cuts.filter(isInside).flatMap((cut) => barrierOf(layout, cut) ?? []),
+    ...slow.map((delay) => labelDelay(layout, delay)),
+  ]
   const across = cuts.filter((cut) => !isInside(cut))
   if (across.length === 0) return barriers
   const pieces = nodes.flatMap((a, i) =>
@@ -29,6 +34,18 @@ export function wallsOf(layout: TileLayout, { nodes, cuts }: Scene): Wall[] {
   )
   const text = across.every(({ isOneWay }) => isOneWay) ? oneWayText(across) : t('partition')
   return [{ text, pieces, spots }, ...barriers]
+}
+
+export function routeOf(link: string): { readonly from: string; readonly to: string } {
+  const [from, to] = endsOf(link)
+  return { from, to }
+}
+
+/** Slow links have words, but no wall. */
+function labelDelay({ curveOf }: TileLayout, delay: NonNullable<Scene['slow']>[number]): Wall {
+  const curves = delay.links.flatMap((link) => [curveOf(...endsOf(link))].filter((curve) => curve !== null))
+  const spots = SHARES.flatMap((share) => curves.map((curve) => pointOn(curve, share)))
+  return { text: say(describeDelay(delay)), pieces: [], spots }
 }
 
 function oneWayText(cuts: readonly SceneCut[]): string {
