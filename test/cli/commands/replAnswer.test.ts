@@ -44,9 +44,10 @@ export const limiter = defineNode({ start: () => ({}), on: { call: (_, message, 
   child.stderr.on('data', (text) => (err += text))
   child.stdout.on('data', (text) => (out += text))
   const call = async (client: string): Promise<string | undefined> => {
+    out = ''
     child.stdin.write(`request ${client} limiter call\nrun 5ms\n`)
-    while (!out.includes(`${client} receives`)) await once(child.stdout, 'data')
-    return new RegExp(`${client} receives (\\w+)`).exec(out)?.[1]
+    while (!/call_\w+ /.test(out)) await once(child.stdout, 'data')
+    return /call_\w+/.exec(out)?.[0]
   }
   try {
     expect(await call('ann')).toBe('call_ok')

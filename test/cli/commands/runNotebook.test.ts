@@ -81,7 +81,7 @@ test('a recording that matches gets no warning', () => {
 })
 
 test('a scenario fails on its warnings too', () => {
-  const input = 'cluster deposit\nheal bank\n'
+  const input = 'cluster deposit seed=1 seed=2\n'
   expect(runCli(['run', '-'], { input }).status).toBe(0)
   expect(runCli(['run', '-', '--fail-on-warning'], { input }).status).toBe(1)
 })

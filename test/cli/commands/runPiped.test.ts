@@ -4,13 +4,11 @@ import { expect, test } from 'vitest'
 import { runCli } from '../../e2e/runCli.ts'
 import { PROGRAM } from '../../e2e/terminal.ts'
 
-test('reads a long scenario to its end and warns about an ignored word', () => {
+test('reads a long scenario to its end and refuses a surplus word', () => {
   const input = `cluster two-phase-commit\n${`# ${'x'.repeat(2000)}\n`.repeat(2000)}crash tm dsk=1\n`
   const { status, stderr } = runCli(['run', '-'], { input })
-  expect(stderr).toBe(
-    'line 2002, column 10: warning: "dsk=1" made no difference; usage: crash NODE [process] [disk=N]\n',
-  )
-  expect(status).toBe(0)
+  expect(stderr).toMatch(/^line 2002, column 10\n.*"dsk=1" is one word too many/s)
+  expect(status).toBe(2)
 })
 
 test.each([

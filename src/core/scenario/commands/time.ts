@@ -54,7 +54,7 @@ export const run: Command = {
 }
 
 function readRunWords(all: readonly Word[]): readonly Word[] {
-  const words = joinUnits(all.filter(({ text }) => text !== RANDOM_PICKS))
+  const words = joinUnits(all.filter(({ text }) => text !== RANDOM_PICKS && text !== 'pick=first'))
   // In `until a new leader is elected`, only one word matters.
   const leader = words.find(({ text }) => isLeaderWord(text))
   const isSentence = words.slice(1).every((word) => word === leader || ELECTION_FILLERS.includes(word.text))
