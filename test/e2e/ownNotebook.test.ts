@@ -61,7 +61,7 @@ test(
     expect(run('progress import work.zip --workspace other').status).toBe(0)
     expect(readdirSync(join(home, 'other/notebooks'))).toEqual([name])
     expect(readFileSync(join(home, 'other/notebooks', name), 'utf8')).toMatch(
-      /Finished\n.*crash tm.*```ts id=run-\w+\n6 \* 7/s,
+      /Finished\n.*crash tm.*```ts id=cell-\w+\n6 \* 7/s,
     )
   },
 )
@@ -107,7 +107,7 @@ test('a line that fails declares nothing, so the session runs again from the top
   })
 })
 
-test('a session of verbs and short forms is saved as commands, and replays to its state', SLOW, async () => {
+test('a session of verbs and short forms is saved as typed, and replays to its state', SLOW, async () => {
   const { shelf, run, open } = newHome()
   const prompt = open('repl', 'raft-kv')
   await prompt.sees('raft-kv: n1')
@@ -119,8 +119,7 @@ test('a session of verbs and short forms is saved as commands, and replays to it
 
   const [name] = readdirSync(shelf)
   const saved = readFileSync(join(shelf, name), 'utf8')
-  expect(saved).toMatch(/^cluster raft-kv .*rule\./m)
-  expect(saved).not.toMatch(/^(?:write|read|undo|break)\b/m)
+  expect(saved).toMatch(/^write x 1$.*^crash leader$.*^break forceVote=never$/ms)
   expect(run(`notebook ${name} --plain`)).toMatchObject({ status: 0, stdout: expect.stringContaining(state) })
 })
 
@@ -218,7 +217,7 @@ test('a pipe is split into statements, repeats a run with a setting, and loads a
       .stdout,
   ).toMatch(/^A\+B\n!\n5\n$/m)
   expect(piped('run 1s\npreVote=true\nnow\nlet seed = 1\nseed=2\nsettings preVote\n').stdout).toMatch(
-    /part at step 1.\nBefore:.*RequestVote.*Now:.*PreVote.*^1000\n2\n.*^preVote=true/ms,
+    /RequestVote.*From step 1 on.*PreVote.*^1000\n2\n.*^preVote=true/ms,
   )
   expect(piped('crsh n1\n').stderr).toMatch(/^> crsh n1\n.*\n {2}crash n1 /)
 

@@ -11,7 +11,7 @@ const bundleIn = (root: string) => execFileSync(process.execPath, [join(root, 'c
 test('an up-to-date build writes nothing, so that a read-only clone can export', { timeout: 300_000 }, () => {
   bundleIn(packageRoot())
   const clone = scratch()
-  for (const name of ['src', 'node_modules', 'package-lock.json', 'package.json'])
+  for (const name of ['src', 'lessons', 'node_modules', 'package-lock.json', 'package.json'])
     symlinkSync(join(packageRoot(), name), join(clone, name))
   const options = {
     recursive: true,

@@ -11,6 +11,7 @@ import { type Budgets, budgetsOf } from '../world/budgets.ts'
 import type { StepRecord } from '../world/draft.ts'
 import { describeArmed } from '../world/faults/describeArmed.ts'
 import type { Model } from '../world/model.ts'
+import { assumesAccurateTimeouts } from '../world/timing.ts'
 import type { World } from '../world/world.ts'
 import { ScenarioProblem } from './problem.ts'
 import { nearest } from './words.ts'
@@ -78,6 +79,15 @@ function dependsOnTime(overTime: readonly (readonly Picked[])[]): boolean {
   const texts = new Set(overTime.map((all) => canonicalText(all)))
   const outlines = new Set([...texts].map((text) => text.replace(/-?[\d.]+/g, '0')))
   return outlines.size > 1 || (texts.size > 1 && texts.size < overTime.length)
+}
+
+/** With accurate timeouts, a search delivers every message before time passes, so it would pass in spite of the delay. */
+export function refuseSlowSearch(model: Model, { slow }: World, effect: string): void {
+  if (effect === 'searches' && slow !== undefined && assumesAccurateTimeouts(model))
+    throw new ScenarioProblem(
+      0,
+      sentence`a search that assumes accurate timeouts would leave out the slow links. Use run and check, or heal them`,
+    )
 }
 
 /** A search can't wait for an armed fault's moment, so it is refused. A check gets a warning, since the fault is yet to come. */

@@ -153,3 +153,17 @@ test('a cell may ask for an error, or for a search that gives up', () => {
   ] as const
   expect(auditCells(cells)).toEqual({ code: 0, issues: [] })
 })
+
+test("a lesson's figure may have verbs, roles and an expected violation", () => {
+  const write =
+    '# Figure: A write\ncluster raft-kv\n#: The client writes.\nwrite x 1\n#: The leader fails.\nkill leader\ncheck LogMatching'
+  const expecting = (rule: string) =>
+    `# Figure: A retry\ncluster deposit${rule}\ndrop added\npay o1\ncheck EffectOnce expect=violated`
+  const cells = [
+    ['scenario id=a', write],
+    ['scenario id=b', expecting(' rule.isNew=always')],
+  ]
+  expect(auditCells(cells)).toEqual({ code: 0, issues: [] })
+  expect(user.run('learn page --plain').out).toMatch(/The client writes\..*The leader fails\./s)
+  expect(auditCells([['scenario id=b', expecting('')]]).code).toBe(1)
+})

@@ -125,6 +125,7 @@ test('no screen has any English left', FULL, async () => {
     namesIn(lesson),
     ...typed,
     ...commands,
+    'check quick',
     'request ann leader submit',
     JSON.stringify(practiceIncidents()[0]!.system),
   ].join('\n')

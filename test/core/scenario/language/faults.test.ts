@@ -31,6 +31,10 @@ describe('a slow link', () => {
     expect(timePrepares(...lines)).toEqual(latencies)
   })
 
+  test('keeps a synchronous search from passing without it', () => {
+    expect(after('oral-messages', 'slow l1 50ms').typist.fail('explore IC1').message).toContain('slow links')
+  })
+
   test('is drawn, and survives a token', () => {
     const { typist, world } = after('two-phase-commit', 'slow tm->rm2 30ms', 'begin')
     expect(typist.type('status')).toMatch(/tm → rm2.*30 ms/)
