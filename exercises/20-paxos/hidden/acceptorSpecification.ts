@@ -1,5 +1,5 @@
 /** The rules for acceptors, and a monitor that holds one to them while proposers send it arbitrary requests. */
-import { move, type Specification } from 'splitbrain/checks'
+import { type Body, move, type Specification } from 'splitbrain/checks'
 import { HandlerDuties } from '../../shared/handlerDuties.ts'
 import { namesOf } from '../../shared/paxosAcceptors.ts'
 import { label, quoted, type Reply, type Request, VALUE_SETS } from '../../shared/singleDecree.ts'
@@ -106,8 +106,8 @@ export const acceptorSpecification: Specification<Request, Reply> = {
             : `send its vote in ballot ${ballot} to ${to}`,
         )
         // Repeating an earlier reply is harmless, because the network could have duplicated it.
-        if (replies.has(label(body))) return
-        replies.add(label(body))
+        if (replies.has(identify(body))) return
+        replies.add(identify(body))
         const did = type === 'promise' ? `promised ballot ${ballot}` : `voted in ballot ${ballot}`
         trial.must(ballot >= promised, rules.keep, `a1 ${did} after it had promised ballot ${promised}`)
         promised = ballot
@@ -140,10 +140,15 @@ export const acceptorSpecification: Specification<Request, Reply> = {
         )
         lastVotes = [report]
         if (report.vballot !== null)
-          replies.add(label({ type: 'accepted', ballot: report.vballot, value: report.vval }))
+          replies.add(identify({ type: 'accepted', ballot: report.vballot, value: report.vval }))
       },
       handled: () => duties.verify(),
       crashed: () => duties.clear(),
     }
   },
+}
+
+/** Two replies are the same if they report the same vote in the same ballot. */
+function identify({ type, ballot, value, vballot, vval }: Body): string {
+  return JSON.stringify([type, ballot, typeof vval === 'string' ? [vval, vballot] : value])
 }

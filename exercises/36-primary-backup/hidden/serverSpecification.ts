@@ -1,5 +1,5 @@
 /** Drives one server through all its roles, and tracks the view and log that it must have. */
-import { move, type Specification, type TaskRule } from 'splitbrain/checks'
+import { type Body, move, type Specification, type TaskRule } from 'splitbrain/checks'
 import { type Entry, label, logText, VIEW_SHAPE, type View, viewText } from './cluster.ts'
 import { idOf, type PeerMessage, Peers, type Posted } from './serverPeers.ts'
 import { rules } from './serverRules.ts'
@@ -53,7 +53,7 @@ export const specification: Specification<Request | PeerMessage, Out, never> = {
     /** The requests that a new view's log has replaced, and that haven't reached the server as the primary since. */
     const replaced = new Set<string>()
     /** The correct reply to each request that an acknowledgment has covered. */
-    const covered = new Map<string, string>()
+    const covered = new Map<string, Body>()
     /** True until the server has finished with its last input or acted on it, which proves it durable. */
     let isUnsettled = false
     let [isRestarting, isNewlySynced] = [false, false]
@@ -131,7 +131,7 @@ export const specification: Specification<Request | PeerMessage, Out, never> = {
       let value: string | null = null
       for (const entry of log.slice(0, length)) {
         value = entry.value ?? value
-        covered.set(idOf(entry), entry.value === null ? label({ type: 'get_ok', value }) : 'put_ok')
+        covered.set(idOf(entry), entry.value === null ? { type: 'get_ok', value } : { type: 'put_ok' })
         if (waiting.has(idOf(entry))) trial.owes(`reply to ${idOf(entry)}`, rules.reply, 0)
       }
     }
@@ -164,14 +164,14 @@ export const specification: Specification<Request | PeerMessage, Out, never> = {
     function checkReply(id: string, reply: Reply): void {
       const what = `${self} replied ${label(reply)} to ${id} in ${viewText(view)}`
       const left = allowance.get(id) ?? 0
-      const isRepeated = lastReplies.get(id) === label(reply)
+      const isRepeated = lastReplies.get(id) === identify(reply)
       trial.must(
         left > 0 || isRepeated,
         rules.once,
         `${what}, although that request wasn't waiting for a reply`,
       )
       allowance.set(id, Math.max(0, left - 1))
-      lastReplies.set(id, label(reply))
+      lastReplies.set(id, identify(reply))
       if (reply.type === 'error') trial.must(!isPrimary(), rules.reject, what)
       else {
         const correct = covered.get(id)
@@ -181,7 +181,7 @@ export const specification: Specification<Request | PeerMessage, Out, never> = {
           rules.wait,
           `${what}, before the backup had acknowledged the request`,
         )
-        trial.must(label(reply) === correct, rules.value, `${what}, instead of ${correct}`)
+        trial.must(identify(reply) === identify(correct!), rules.value, `${what}, instead of ${label(correct!)}`)
       }
       waiting.delete(id)
       trial.done(`reply to ${id}`)
@@ -352,4 +352,9 @@ export const specification: Specification<Request | PeerMessage, Out, never> = {
       },
     }
   },
+}
+
+/** Only a read's reply has a field that matters. */
+function identify({ type, value }: Body): string {
+  return type === 'get_ok' ? `${type} ${JSON.stringify(value)}` : type
 }
