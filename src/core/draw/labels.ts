@@ -14,13 +14,15 @@ import type { World } from '../world/world.ts'
 export function labelOf(model: Model, body: Body, isLong = false): string {
   const label = (isLong ? model.protocol.longLabel : undefined) ?? model.protocol.label
   if (label === undefined) return body.type
-  const text = label(body, (by, value, signature) => {
-    if (typeof signature !== 'string' || !model.cluster.names.includes(by)) return false
-    return model.signatures.verify(by, canonicalText(value), signature)
-  })
+  const text = label(body, (by, value, signature) => verifySignature(model, by, value, signature))
   return /(?<![a-z])undefined\b/.test(text) && !canonicalText(body).includes('undefined')
     ? bodyText(body)
     : text
+}
+
+export function verifySignature(model: Model, by: string, value: Json, signature: Json): boolean {
+  if (typeof signature !== 'string' || !model.cluster.names.includes(by)) return false
+  return model.signatures.verify(by, canonicalText(value), signature)
 }
 
 /**

@@ -1,5 +1,5 @@
 /** Finds the node that a word stands for: its name, its number, or its role, such as `leader` or `coordinator`. */
-import { clusterViewOf } from '../draw/clusterView.ts'
+import { leadersOf } from '../draw/clusterView.ts'
 import { newestLeader } from '../draw/live/liveActions.ts'
 import { applyNextDue } from '../run/due.ts'
 import type { Model } from '../world/model.ts'
@@ -72,7 +72,7 @@ export function findMainNode({ model, worlds }: Run): string {
   return findLeader(model, state) ?? names.find((name) => state.nodes[name]!.up) ?? names[0]!
 }
 
-/** A role of the protocol comes first, then the status that its picture shows, and then the usual meaning of the word. */
+/** A role of the protocol comes first, then a node's `role` or the leader's field of that name, and then the usual meaning of the word. */
 function listByRole(model: Model, state: World, word: string): readonly string[] {
   const { names, roleOf } = model.cluster
   const sameName = names.filter((name) => name.toLowerCase() === word)
@@ -85,14 +85,22 @@ function listByRole(model: Model, state: World, word: string): readonly string[]
     return [leader]
   // Where every node is a `replica`, the word means one that doesn't lead.
   if (holders.length > 0) return holders.toSorted((a, b) => Number(a === leader) - Number(b === leader))
-  const { nodes } = clusterViewOf(model, state)
-  const listShown = (test: (status: string) => boolean): string[] =>
-    nodes.filter(({ status }) => test(status.split(/\W/)[0]!)).map(({ name }) => name)
-  const shown = listShown((status) => status === word)
-  if (shown.length > 0 || !FOLLOWER_WORDS.includes(word)) return shown
-  const others = listShown((status) => !isLeaderWord(status)).filter((name) => name !== leader)
+  const leading = leadersOf(model, state)
+  const named = names.filter(
+    (name) =>
+      readField(state, name, 'role').includes(word) ||
+      (leader && readField(state, leader, word).includes(name)),
+  )
+  if (named.length > 0 || !FOLLOWER_WORDS.includes(word)) return named
+  const others = names.filter((name) => !leading.includes(name))
   const peers = others.filter((name) => roleOf[name] === roleOf[leader ?? name])
   return peers.length > 0 ? peers : others
+}
+
+/** Returns the values of a field in a node's state, and in the objects that it has, such as a view. */
+function readField({ nodes }: World, node: string, field: string): unknown[] {
+  const own = (nodes[node]!.state ?? {}) as { readonly [field: string]: unknown }
+  return [own, ...Object.values(own)].map((one) => (one as typeof own | null)?.[field])
 }
 
 /** Reads `2`, `node2` or `acceptor2` as the nodes whose names end in that number. */

@@ -47,7 +47,7 @@ export interface AbsentEvents {
 
 /**
  * Executes lines in order, calling `onLine` before each, `onWarning` for each warning, and `onLasting` with the lasting
- * form of a line that has a number from a menu. Throws `LineProblem` at the first invalid line.
+ * form of a line that has a number or a label. Throws `LineProblem` at the first invalid line.
  */
 export function play(
   session: Session,
@@ -82,10 +82,13 @@ export function play(
   return { views, verdicts }
 }
 
-/** Returns the line with a name in place of its number from a menu, or null if it has no such number. */
+/** Returns the line with lasting words in place of a number from a menu or a label, or null if it has neither. */
 export function findLastingForm(line: string, { command, commands = [] }: Result): string | null {
   const [lasting = null] = commands
-  return command?.name !== 'undo' && commands.length === 1 && /^\s*\w+\s+\d+(?:\s|$)/.test(line)
+  return command?.name !== 'undo' &&
+    commands.length === 1 &&
+    command?.effect === 'changes' &&
+    lasting !== line.trim()
     ? lasting
     : null
 }

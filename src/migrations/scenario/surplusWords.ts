@@ -2,6 +2,7 @@
  * Reads the lines that releases up to 1.5 have stored. They ignored the words after a complete command, so `heal n1 n2`
  * healed every link, and `run 2 seconds` ran for 2 ms. Those words move into a comment.
  */
+import { markFormerNumber } from './formerNumbers.ts'
 
 const MARK = '# ignored when this was saved:'
 const WORD = /(?:"[^"]*"|[^\s"]|"(?=[^"]*$))+/g
@@ -34,7 +35,10 @@ export function isReleasedCell(id: string | null): boolean {
 }
 
 export function migrateLines(text: string): string {
-  return text.split('\n').map(migrateLine).join('\n')
+  return text
+    .split('\n')
+    .map((line) => markFormerNumber(migrateLine(line)))
+    .join('\n')
 }
 
 /** Returns the words that `migrateLines` has set aside in a line, or null. */

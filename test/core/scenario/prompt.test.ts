@@ -35,12 +35,6 @@ describe('selecting a move', () => {
     session.execute('crash bank')
     expect(printed(session, 'show moves')).toMatch(/deliver 2 .* \(blocked\)/)
   })
-
-  test('a label that starts with a number keeps selecting its message, which is listed under that number', () => {
-    const session = sessionAfter(['cluster lock-store', 'run 3ms', 'dup 0', 'deliver 0'])
-    expect(printed(session, 'show moves')).toMatch(/deliver 1 +ann ─write 1, token 1─▶ store/)
-    expect(session.execute('deliver 1').note).toContain('store receives write')
-  })
 })
 
 test('help mentions the numbers', () => {

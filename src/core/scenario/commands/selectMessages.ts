@@ -1,4 +1,6 @@
 /** Finds the messages in flight that the arguments of a command such as `drop` describe, and writes such arguments. */
+
+import { findFormerMove, readFormerNumber } from '../../../migrations/scenario/formerNumbers.ts'
 import { label, listed, sentence } from '../../base/text/localizableText.ts'
 import { type Choice, type Parcel, parcelOf } from '../../world/choice.ts'
 import { sameParcel } from '../../world/draft.ts'
@@ -10,9 +12,9 @@ import type { Result, Run, Session } from '../session.ts'
 import { endOf, nearest, textsOf } from '../words.ts'
 import {
   ambiguityNote,
+  formerWordsOf,
   isMoveNumber,
   isPlainSelector,
-  labelWordsOf,
   matchingMessages,
   moveAt,
   nameOf,
@@ -45,7 +47,7 @@ export interface MessageAction {
   choose(parcel: Parcel): Choice
 }
 
-/** Acts on the message that the words select, or on each after `every`. A number is saved as a lasting name. */
+/** Acts on the message that the words select, or on each after `every`. A number or a label is saved as a lasting name. */
 export function actOnMessages(session: Session, action: MessageAction): Result {
   const { name, selector, others = [], choose } = action
   const matches = listSelected(session, name, selector)
@@ -56,7 +58,11 @@ export function actOnMessages(session: Session, action: MessageAction): Result {
     for (const message of matches) takeStep(session, choose(parcelOf(message)), selector)
     return stepsSince(session, from)
   }
-  const lasting = isNumber(selector) && [name, writeSelector(session, first), ...textsOf(others)].join(' ')
+  const isLabel = ({ text }: Word): boolean =>
+    text === nameOf(session, first) && !listTerms(session, first).includes(text.toLowerCase())
+  const lasting =
+    (isNumber(selector) || selector.some(isLabel)) &&
+    [name, writeSelector(session, first), ...textsOf(others)].join(' ')
   const result = takeStep(session, choose(parcelOf(first)), selector, ambiguityNote(session, matches))
   return lasting ? { ...result, commands: [lasting] } : result
 }
@@ -71,13 +77,17 @@ export function writeSelector(session: Session, message: Parcel): string {
 /** Returns the matches in the order of their arrival. Only `deliver` takes a lone node for the receiver. */
 export function listSelected(session: Session, name: string, words: readonly Word[]): readonly Envelope[] {
   if (words.length === 0) return []
-  const texts = textsOf(words)
-  const plain = isPlainSelector(texts) ? matchingMessages(session, texts) : []
+  const former = readFormerNumber(words[0]!.text)
+  const texts = textsOf(words).with(0, former ?? words[0]!.text)
+  const plain = isPlainSelector(texts) && !isNumber(words) ? matchingMessages(session, texts) : []
   if (plain.length > 0) return plain
   const inOrder = session.world.wire.toSorted((a, b) => a.dueUs - b.dueUs || a.id - b.id)
-  if (isNumber(words)) {
-    const { parcel } = requireDelivery(session, words[0]!)
-    return inOrder.filter((message) => sameParcel(message, parcel))
+  if (former !== null || isNumber(words)) {
+    const parcel =
+      former === null
+        ? requireDelivery(session, words[0]!).parcel
+        : findFormerMove(session.world.wire, former, (word) => matchingMessages(session, [word])[0])
+    return inOrder.filter((message) => parcel !== undefined && sameParcel(message, parcel))
   }
   const { sender, receiver, party, ordinal, terms } = parseSelector(session.current, words)
   const matches = inOrder.filter(
@@ -85,7 +95,10 @@ export function listSelected(session: Session, name: string, words: readonly Wor
       (sender ?? message.from) === message.from &&
       (receiver ?? message.to) === message.to &&
       (party === undefined || party === message.to || (name !== 'deliver' && party === message.from)) &&
-      terms.every(({ text }) => listTerms(session, message).includes(text.toLowerCase())),
+      terms.every(
+        ({ text }) =>
+          text === nameOf(session, message) || listTerms(session, message).includes(text.toLowerCase()),
+      ),
   )
   return ordinal === undefined ? matches : matches.slice(ordinal, ordinal + 1)
 }
@@ -141,13 +154,13 @@ function requireDelivery(session: Session, word: Word): Extract<Choice, { kind: 
   )
 }
 
-/** A message to a client is also a `reply`, and one from a client a `request`. */
+/** Lists the words that name a message by its data. A message to a client is also a `reply`, and one from a client a `request`. */
 function listTerms(session: Session, message: Envelope): string[] {
   const { from, to, body } = message
   const { names } = session.current.model.cluster
   const direction = !names.includes(to) ? ['reply', 'response'] : names.includes(from) ? [] : ['request']
   const fields = Object.entries(body).flatMap(([field, value]) => [String(value), `${field}=${value}`])
-  const words = [...listBodyWords(body), ...labelWordsOf(session, message)]
+  const words = [...listBodyWords(body), ...formerWordsOf(session, message)]
   return [...direction, ...fields, ...words].map((term) => term.toLowerCase())
 }
 

@@ -3,7 +3,7 @@
  * a strategy that generates them.
  */
 
-import { canonicalText } from '../../base/canonical.ts'
+import { canonicalText, sameCanonical } from '../../base/canonical.ts'
 import { catchError } from '../../base/errors.ts'
 import { joined, sentence } from '../../base/text/localizableText.ts'
 import { linesView } from '../../base/views/view.ts'
@@ -20,13 +20,13 @@ import { noteOf } from '../commands/note.ts'
 import { ScenarioProblem, type Word } from '../problem.ts'
 import { type Command, NOTHING, noted, type Result, type Session } from '../session.ts'
 import { endOf, oneOf } from '../words.ts'
-import { ALL_RECEIVERS, applyLies, SAYING, sendableLabels } from './byzantineTells.ts'
+import { ALL_RECEIVERS, applyLies, SAYING, sendableLabels, writeLie } from './byzantineTells.ts'
 
 export const byzantine: Command = {
   name: 'byzantine',
   aliases: ['lie', 'tell'],
   usage: `byzantine NODE [${STRATEGIES.join('|')}] | byzantine NODE replay RUN | byzantine NODE tells NODE|all MESSAGE|[TYPE] field=VALUE...|saying="MESSAGE"|nothing[, NODE ...] | byzantine NODE could`,
-  says: 'Makes a node Byzantine, so that it can lie. A strategy takes effect immediately: equivocate changes every second message that the node has in flight, withhold drops them all, replay resends what Byzantine nodes have received (or what this one received in a saved run), and forge invents a message. "tells" chooses what each receiver gets, as in: tells l1 attack, l2 retreat. "all" means every receiver with a message in flight. "could" lists the unsolicited messages that the node could send. Byzantine nodes collude and can sign for each other, but cannot forge the signature of an honest node; a "!" after a name marks an invalid signature.',
+  says: 'Makes a node Byzantine, so that it can lie. A strategy takes effect immediately: equivocate changes every second message that the node has in flight, withhold drops them all, replay resends what Byzantine nodes have received (or what this one received in a saved run), and forge invents a message. "tells" chooses what each receiver gets, as in: tells l1 attack, l2 retreat. "all" means every receiver with a message in flight. A field such as chain.by=c,l1 reaches into a list, and "also" after the receiver adds a message instead of changing one. "could" lists the unsolicited messages that the node could send. Byzantine nodes collude and can sign for each other, but cannot forge the signature of an honest node; a "!" after a name marks an invalid signature.',
   example: 'byzantine l1 tells l2 value=retreat',
   repeatsSettings: true,
   reads: (words) => (words[1]?.text === 'replay' ? 3 : words.length),
@@ -38,11 +38,12 @@ export const byzantine: Command = {
     if (what === undefined && from === session.current.moments.length)
       throw new ScenarioProblem(words[0]!.column, sentence`${node} is already Byzantine`)
     if (what?.text === 'tells') {
-      const lie = (teller: Session): void => applyLies(teller, node, rest, endOf(words))
+      const lie = (teller: Session): boolean => applyLies(teller, node, rest, endOf(words))
       const isEarly =
-        isSilent(session, node) && catchError(ScenarioProblem, () => lie(session.copy())) !== undefined
+        isSilent(session, node) &&
+        catchError(ScenarioProblem, () => lie(session.copy())) instanceof ScenarioProblem
       if (isEarly) awaitMessage(session, node)
-      lie(session)
+      if (lie(session)) return { ...resultSince(session, from), ...completeLies(session, node, from) }
     } else if (what !== undefined) {
       const plan = oneOf(what, ['tells', 'could', ...STRATEGIES], 'Byzantine strategy')
       if (rest[0] !== undefined && plan !== 'replay')
@@ -86,6 +87,22 @@ function withTells(session: Session, words: readonly Word[]): readonly Word[] {
   const at = words.findIndex(({ text }) => names.includes(text) || !['tells', 'lies', 'to'].includes(text))
   const isTelling = at > 0 || (at === 0 && [...names, ALL_RECEIVERS].includes(words[0]!.text))
   return isTelling ? [{ ...words[0]!, text: 'tells' }, ...words.slice(at)] : words
+}
+
+/** Returns the line that tells the lies since step `from` without a label, if there is one. */
+function completeLies(session: Session, node: string, from: number): Pick<Result, 'commands'> {
+  const { moments } = session.current
+  const copy = session.copy()
+  const clauses = moments.slice(from).flatMap(({ choice }, i) => {
+    if (choice.kind !== 'lie') return []
+    const before = session.copy()
+    before.goto(from + i)
+    return writeLie(before, choice)
+  })
+  const line = `byzantine ${node} tells ${clauses.join(', ')}`
+  copy.goto(from)
+  catchError(ScenarioProblem, () => copy.execute(line))
+  return sameCanonical(copy.world.wire, session.world.wire) ? { commands: [line] } : {}
 }
 
 function isSilent({ world }: Session, node: string): boolean {

@@ -1,8 +1,9 @@
 /** Implements `traitor NODE tells`, which specifies the lie that a Byzantine node sends to each receiver. */
 
-import { byText, canonicalText } from '../../base/canonical.ts'
+import { findFormerLie } from '../../../migrations/scenario/formerLies.ts'
+import { byText, canonicalText, type Json } from '../../base/canonical.ts'
 import { sentence } from '../../base/text/localizableText.ts'
-import { labelOf } from '../../draw/labels.ts'
+import { labelOf, verifySignature } from '../../draw/labels.ts'
 import type { Body } from '../../node/node.ts'
 import { bodyText, type Choice, type Parcel } from '../../world/choice.ts'
 import { messagesInFlight } from '../../world/choices.ts'
@@ -11,11 +12,15 @@ import { bodyFields, type Changes, changedBody } from '../commands/messages.ts'
 import { ScenarioProblem, type Word } from '../problem.ts'
 import type { Session } from '../session.ts'
 import { endOf, jsonOf, nearest, oneOf, setting, textsOf } from '../words.ts'
+import { hasFields, isNested, writeFields } from './lieFields.ts'
 
 /** The keyword that selects every receiver to which the node has a message in flight. */
 export const ALL_RECEIVERS = 'all'
 /** The name of the setting that specifies an entire replacement message by its diagram label. */
 export const SAYING = 'saying'
+
+/** The keyword for a further message, which replaces none. */
+const ALSO = 'also'
 
 /** A parsed lie: the receiver, the message type and the change to make. */
 interface LieSpec {
@@ -27,17 +32,47 @@ interface LieSpec {
    */
   readonly saying: Word | null
   readonly silent: boolean
+  readonly isExtra?: boolean
   readonly column: number
 }
 
-/** Applies the lies for each receiver in turn. Throws `ScenarioProblem` if one of them isn't possible. */
-export function applyLies(session: Session, node: string, words: readonly Word[], end: number): void {
+/** Applies the lies for each receiver in turn, and returns whether a label has named one. Throws `ScenarioProblem` if one of them isn't possible. */
+export function applyLies(session: Session, node: string, words: readonly Word[], end: number): boolean {
+  let hasLabel = false
   for (const clause of clausesOf(words))
     for (const receiver of receiversOf(clause)) {
-      const spec = parseClause(session, node, receiver, receiver.length === 0 ? end : endOf(receiver))
+      const isExtra = receiver[1]?.text === ALSO && receiver.length > 2
+      const own = isExtra ? receiver.toSpliced(1, 1) : receiver
+      const spec = { ...parseClause(session, node, own, own.length === 0 ? end : endOf(own)), isExtra }
       if (spec.to === ALL_RECEIVERS) lieToAll(session, node, spec)
       else lieToOne(session, node, spec)
+      hasLabel ||= spec.saying !== null
     }
+  return hasLabel
+}
+
+/** Returns the words after `tells` for a lie that the node could tell now. */
+export function writeLie(session: Session, { node, to, instead, body }: Choice & { kind: 'lie' }): string {
+  if (body === null) return `${to} ${instead!.body.type} nothing`
+  const replacements = instead ? [instead.body, ...listReplacements(session, instead)] : []
+  const isExtra = instead === null && session.world.wire.some((one) => one.from === node && one.to === to)
+  return `${to} ${isExtra ? `${ALSO} ` : ''}${writeFields(body, [...replacements, ...sendableBodies(session, node)])}`
+}
+
+/** Returns the messages with this label. The labels of 1.5 come first. */
+function listLabeled(
+  { current: { model, origin } }: Session,
+  label: string,
+  bodies: readonly Body[],
+): Body[] {
+  const verify = (by: string, value: unknown, signature: unknown): boolean =>
+    verifySignature(model, by, value as Json, signature as Json)
+  const former = bodies.filter((body) => findFormerLie(origin.program, body, verify) === label)
+  return former.length > 0 ? former : bodies.filter((body) => labelOf(model, body) === label)
+}
+
+function listReplacements({ current, world }: Session, message: Parcel): Body[] {
+  return replacementLies(current.model, world, message).filter((body) => body !== null)
 }
 
 function isMessageType(session: Session, node: string, text: string): boolean {
@@ -72,7 +107,7 @@ function receiversOf(clause: readonly Word[]): readonly (readonly Word[])[] {
 
 function lieToOne(session: Session, node: string, spec: LieSpec): void {
   const { to, column } = spec
-  const message = sentTo(session, node, spec)
+  const message = spec.isExtra ? null : sentTo(session, node, spec)
   if (message === null) return void session.take(unsolicitedLie(session, node, spec), column)
   const body = bodyFor(session, message, spec)
   if (body !== null && canonicalText(body) === canonicalText(message.body))
@@ -139,13 +174,10 @@ function parseBareWords(
   words: readonly Word[],
   end: number,
 ): Pick<LieSpec, 'type' | 'changes' | 'saying'> {
-  const { model } = session.current
   const sent = messagesInFlight(session.world).filter(
     (e) => e.from === node && (to === ALL_RECEIVERS || e.to === to),
   )
-  const lies = sent.flatMap((message) =>
-    replacementLies(model, session.world, message).filter((body) => body !== null),
-  )
+  const lies = sent.flatMap((message) => listReplacements(session, message))
   const bodies = [...sent.map(({ body }) => body), ...lies, ...sendableBodies(session, node)]
   const types = bodies.map((body) => body.type)
   const [first] = words
@@ -157,10 +189,11 @@ function parseBareWords(
     )
   const said = { text: textsOf(words).join(' '), column: first.column }
   const labels = labelsOf(session, bodies)
-  const says = (body: Body) => labelOf(model, body) === said.text
+  const named = listLabeled(session, said.text, bodies)
+  const says = (body: Body): boolean => named.includes(body)
   if (to !== ALL_RECEIVERS && sent.some(({ body }) => says(body)) && !lies.some(says))
     throw notALieError(node, to, said.column)
-  if (labels.includes(said.text)) return { type: undefined, changes: [], saying: said }
+  if (named.length > 0) return { type: undefined, changes: [], saying: said }
   const field = [...sent.map(({ body }) => body), ...lies]
     .flatMap((body) => Object.entries(body))
     .find(([name, value]) => name !== 'type' && value === jsonOf(said.text))?.[0]
@@ -176,7 +209,7 @@ function lieToAll(session: Session, node: string, spec: LieSpec): void {
   const sent = messagesInFlight(session.world).filter(
     (e) => e.from === node && (spec.type === undefined || e.body.type === spec.type.text),
   )
-  const has = ({ body }: Parcel) => spec.changes.every(({ name }) => Object.hasOwn(body, name))
+  const has = ({ body }: Parcel) => spec.changes.every(({ name }) => Object.hasOwn(body, name.split('.')[0]!))
   const matching = sent.filter(has)
   if (matching.length === 0) {
     const fields = [...new Set(sent.flatMap(({ body }) => bodyFields(body)))]
@@ -197,15 +230,20 @@ function lieToAll(session: Session, node: string, spec: LieSpec): void {
 
 /**
  * Returns the message that the lie applies to, or null if there is none. This is the node's first matching
- * message in flight to the receiver. If the lie specifies a message label, a message matches if it can be
- * replaced by one with that label. Otherwise it matches by type.
+ * message in flight to the receiver. If the lie has a label or a nested field, a message matches if it can be
+ * replaced by such a one. Otherwise it matches by type.
  */
-function sentTo(session: Session, node: string, { to, type, saying }: LieSpec): Parcel | null {
-  const { model } = session.current
+function sentTo(session: Session, node: string, { to, type, changes, saying }: LieSpec): Parcel | null {
   const sent = messagesInFlight(session.world).filter((e) => e.from === node && e.to === to)
-  if (saying !== null) {
-    const matches = (body: Body | null) => body !== null && labelOf(model, body) === saying.text
-    return sent.find((message) => replacementLies(model, session.world, message).some(matches)) ?? null
+  if (saying !== null)
+    return (
+      sent.find(
+        (message) => listLabeled(session, saying.text, listReplacements(session, message)).length > 0,
+      ) ?? null
+    )
+  if (changes.some(isNested)) {
+    const fits = (body: Body): boolean => (type?.text ?? body.type) === body.type && hasFields(body, changes)
+    return sent.find((message) => listReplacements(session, message).some(fits)) ?? null
   }
   const types = [...new Set(sent.map(({ body }) => body.type))]
   const sendable = sendableBodies(session, node).map((body) => body.type)
@@ -220,11 +258,10 @@ function sentTo(session: Session, node: string, { to, type, saying }: LieSpec): 
  */
 function bodyFor(session: Session, message: Parcel, { changes, saying, silent }: LieSpec): Body | null {
   if (silent) return null
-  const lies = replacementLies(session.current.model, session.world, message).filter((body) => body !== null)
+  const lies = listReplacements(session, message)
   if (saying !== null)
     return findByLabel(session, saying, [...lies, ...sendableBodies(session, message.from)])
-  const into = changedBody(message.body, changes)
-  return lies.find((body) => matches(body, changes)) ?? into
+  return lies.find((body) => hasFields(body, changes)) ?? changedBody(message.body, changes)
 }
 
 /**
@@ -245,7 +282,7 @@ function unsolicitedLie(
       body: findByLabel(session, saying, sendableBodies(session, node)),
     }
   const bodies = [...fabricatedMessages(session.current.model, session.world, node), ...session.world.heard]
-  const body = bodies.find((one) => (type === undefined || one.type === type.text) && matches(one, changes))
+  const body = bodies.find((one) => (type === undefined || one.type === type.text) && hasFields(one, changes))
   if (body !== undefined && changes.length > 0) return { kind: 'lie', node, to, instead: null, body }
   const said = [...new Set(bodies.map(bodyText))].slice(0, 3)
   const instead =
@@ -263,7 +300,7 @@ function unsolicitedLie(
  * Returns the messages that Byzantine nodes have received, followed by those that this node can fabricate.
  * This order ensures that a genuine message comes before a fabricated one with the same label.
  */
-function sendableBodies({ current, world }: Session, node: string): readonly Body[] {
+export function sendableBodies({ current, world }: Session, node: string): readonly Body[] {
   // Treat the node as Byzantine even if it isn't yet, because tab completion calls this before the command
   // runs.
   const traitors = [...new Set([...world.traitors, node])].sort()
@@ -272,20 +309,15 @@ function sendableBodies({ current, world }: Session, node: string): readonly Bod
 
 /** Returns the first body with the given diagram label. */
 function findByLabel(session: Session, saying: Word, bodies: readonly Body[]): Body {
-  const { model } = session.current
-  const labels = labelsOf(session, bodies)
-  const label = oneOf(saying, labels, 'message that it could send')
-  return bodies.find((body) => labelOf(model, body) === label)!
+  const [body] = listLabeled(session, saying.text, bodies)
+  return (
+    body ??
+    listLabeled(session, oneOf(saying, labelsOf(session, bodies), 'message that it could send'), bodies)[0]!
+  )
 }
 
 function nearestReceiver(session: Session, node: string, to: string): string | null {
   const receivers = session.world.wire.filter((e) => e.from === node).map((e) => e.to)
   const others = receivers.filter((name) => name !== to)
   return nearest(to, others) ?? others[0] ?? null
-}
-
-function matches(body: Body, changes: Changes): boolean {
-  return changes.every(
-    ({ name, value }) => canonicalText(body[name] ?? null) === canonicalText(jsonOf(value.text)),
-  )
 }

@@ -1,7 +1,6 @@
 /** Writes steps as the lines that take them, so that a counterexample or the moves on a board can join the list of lines. */
 import { sameCanonical } from '../../base/canonical.ts'
 import { catchError } from '../../base/errors.ts'
-import { labelOf } from '../../draw/labels.ts'
 import type { Body } from '../../node/node.ts'
 import { applyNextDue } from '../../run/due.ts'
 import { playNext } from '../../run/playback.ts'
@@ -11,6 +10,7 @@ import { oneWayOf } from '../../world/faults/oneWay.ts'
 import type { Scheduler } from '../advance.ts'
 import { writeFiring } from '../commands/fire.ts'
 import { writeSelector } from '../commands/selectMessages.ts'
+import { writeLie } from '../faults/byzantineTells.ts'
 import { ScenarioProblem } from '../problem.ts'
 import type { Session } from '../session.ts'
 import { writeRequest, writeSettings } from './writeCluster.ts'
@@ -116,7 +116,7 @@ function spellChoice(session: Session, choice: Choice): string[] {
     case 'traitor':
       return [`byzantine ${choice.node}`]
     case 'lie':
-      return spellLie(session, choice).map((words) => `byzantine ${choice.node} tells ${choice.to} ${words}`)
+      return spellLie(session, choice).map((words) => `byzantine ${choice.node} tells ${words}`)
     case 'request':
       return [`request ${choice.client} ${writeRequest(choice.to, choice.body)}`]
     case 'clock': {
@@ -147,12 +147,11 @@ function spellChanges(from: Body, into: Body): string {
   return writeSettings(Object.fromEntries(changed)).join(' ')
 }
 
-function spellLie({ current }: Session, { instead, body }: Choice & { kind: 'lie' }): string[] {
-  if (body === null) return [`${instead!.body.type} nothing`]
-  return [
-    `${body.type} ${spellChanges(instead?.body ?? { type: body.type }, body)}`,
-    `saying="${labelOf(current.model, body)}"`,
-  ]
+/** A changed field may lead to a lie that the protocol doesn't list. */
+function spellLie(session: Session, lie: Choice & { kind: 'lie' }): string[] {
+  const { to, instead, body } = lie
+  const changed = instead && body ? [`${to} ${body.type} ${spellChanges(instead.body, body)}`] : []
+  return [writeLie(session, lie), ...changed]
 }
 
 function spellSides(links: readonly string[]): string {

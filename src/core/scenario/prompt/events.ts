@@ -23,11 +23,12 @@ export function listEvents(
   inFlight: readonly Envelope[] = [],
 ): RunEvent[] {
   const reader = new EventReader(model)
-  const pending = new Set(inFlight.map(({ id }) => id))
+  const pending = new Map(inFlight.map((envelope) => [envelope.id, envelope]))
   const happened = steps.flatMap((step) => reader.readStep(step))
   const sent = steps.flatMap((step) =>
     step.sent
-      .filter(({ id }) => pending.has(id))
+      // A lie or a corruption may have changed it since.
+      .flatMap(({ id }) => pending.get(id) ?? [])
       .flatMap((envelope) => reader.readMessage(step, envelope, true)),
   )
   return mergeEvents([...happened, ...sent])

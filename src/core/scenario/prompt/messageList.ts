@@ -4,7 +4,6 @@ import { linesView, plain, type TableCell, toned, type View } from '../../base/v
 import { apply } from '../../world/apply.ts'
 import { parcelOf } from '../../world/choice.ts'
 import type { Envelope } from '../../world/world.ts'
-import { numberingOrder } from '../commands/messages.ts'
 import { writeSelector } from '../commands/selectMessages.ts'
 import type { Offer } from '../problem.ts'
 import type { Run, Session } from '../session.ts'
@@ -21,7 +20,7 @@ export function showMessages(session: Session): View {
     return linesView(
       plain(sentence`No message is in flight. To see earlier ones, type timeline or show costs.`),
     )
-  const rows = listNumbered(session).map((message, i): TableCell[] => {
+  const rows = session.world.wire.map((message, i): TableCell[] => {
     const isRefused =
       apply(session.current.model, session.world, { kind: 'deliver', parcel: parcelOf(message) }).kind ===
       'refused'
@@ -54,8 +53,4 @@ function listInOrder({ worlds }: Run): Envelope[] {
 
 function formatMessage({ model }: Run, { body }: Envelope): string {
   return fitWords(listMessageWords(model, body), MAX_BODY_LENGTH)
-}
-
-function listNumbered(session: Session): Envelope[] {
-  return numberingOrder(session).map((index) => session.world.wire[index]!)
 }

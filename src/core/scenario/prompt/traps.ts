@@ -8,7 +8,7 @@ import { listUnpromised } from '../faultModel.ts'
 import type { Offer } from '../problem.ts'
 import type { Result, Session } from '../session.ts'
 
-/** A few first options are as likely as any others. */
+/** A few first options in a row could be chance. */
 const MIN_PICKS = 10
 
 export interface Trap {

@@ -1,11 +1,13 @@
 /** Groups the moves that a puzzle allows into offers. Each move is a scenario command that has been tried there. */
+
+import { sameCanonical } from '../../../core/base/canonical.ts'
 import { say, t } from '../../../core/base/text/language.ts'
 import type { Scene } from '../../../core/base/views/scene.ts'
 import { labelOf, messageLabel } from '../../../core/draw/labels.ts'
 import { moveLabel, timerLabel } from '../../../core/draw/moveLabels.ts'
 import type { Body } from '../../../core/node/node.ts'
 import { moveCommand } from '../../../core/scenario/commands/moveCommands.ts'
-import { sendableLabels } from '../../../core/scenario/faults/byzantineTells.ts'
+import { sendableBodies, writeLie } from '../../../core/scenario/faults/byzantineTells.ts'
 import { ScenarioProblem } from '../../../core/scenario/problem.ts'
 import type { Session } from '../../../core/scenario/session.ts'
 import type { Choice } from '../../../core/world/choice.ts'
@@ -187,17 +189,23 @@ function nodeOffers(session: Session, node: string, moves: readonly PossibleMove
 function lieOffers(session: Session, node: string): Offer[] {
   const { current, world } = session
   const { model } = current
-  const forged = world.wire
+  const replacements = world.wire
     .filter(({ from }) => from === node)
-    .flatMap((message) => replacementLies(model, world, message))
-    .flatMap((body) => (body === null ? [] : labelOf(model, body)))
-  const labels = [...new Set([...forged, ...sendableLabels(session, node)])]
+    .flatMap((instead) =>
+      replacementLies(model, world, instead).map((body) => ({ to: instead.to, instead, body })),
+    )
   return model.cluster.names.flatMap((to): Offer[] => {
-    const more = ['nothing', ...labels.map((label) => `saying="${label}"`)].flatMap((what) => {
-      const line = `byzantine ${node} tells ${to} ${what}`
+    const own = replacements.filter((one) => one.to === to)
+    const unsolicited = sendableBodies(session, node)
+      .filter((body) => !own.some((one) => sameCanonical(one.body, body)))
+      .map((body) => ({ to, instead: null, body }))
+    const moves = [...own, ...unsolicited].flatMap((one) => {
+      const line = `byzantine ${node} tells ${writeLie(session, { kind: 'lie', node, ...one })}`
       const lie = attempt(session, line)?.choice
-      return lie?.kind === 'lie' ? [{ label: lieWords(model, lie), line }] : []
+      const isMeant = lie?.kind === 'lie' && sameCanonical(lie.body, one.body)
+      return isMeant ? [{ label: lieWords(model, lie), line }] : []
     })
+    const more = Array.from(Map.groupBy(moves, ({ label }) => label).values(), ([first]) => first!)
     return more.length === 0
       ? []
       : [{ ...BARE, kind: 'fault', at: node, label: t('Lie to {to}', { to }), more }]

@@ -143,3 +143,16 @@ test('reset makes a clock true again', () => {
 test('a verb shows an armed fault once', () => {
   expect(new Typist('two-phase-commit').type('dup next vote', 'begin').match(/duplicates/g)).toHaveLength(1)
 })
+
+test('a lie is named by its fields, and the prompt shows it in flight', () => {
+  const typist = new Typist('signed-messages')
+  typist.type('step 2', 'l1 tells l2 also order value=attack chain.signature=forged')
+  const toL2 = typist.session.world.wire.filter(({ to }) => to === 'l2')
+  expect(toL2.map(({ body }) => body['chain'])).toMatchObject([
+    [{ by: 'c' }, { by: 'l1' }],
+    [{ signature: 'forged' }],
+  ])
+  expect(new Typist('pbft').type('send submit A', 'r0 tells r1 prePrepare command=fake')).toMatch(
+    /r0 → r1 +prePrepare.*fake +in flight/,
+  )
+})
