@@ -383,7 +383,7 @@ export const leases = defineProtocol({
   ],
   // A Byzantine holder forges an approval for another holder's first lease.
   lies: (_said, { config }) =>
-    (config['others'] as readonly string[]).map((other) => ({ type: 'approve', id: `${other} 1.1` })),
+    ((config['others'] ?? []) as readonly string[]).map((other) => ({ type: 'approve', id: `${other} 1.1` })),
   label(body) {
     if (body.type === 'get_ok') return body['value'] === null ? EMPTY_TEXT : String(body['value'])
     if (body.type === 'grant') return body['value'] === null ? 'grant' : `grant ${String(body['value'])}`
