@@ -6,7 +6,6 @@ import { data, joined, type LocalizableText, label, labelAround } from '../base/
 import type { Body } from '../node/node.ts'
 import { bodyText } from '../world/choice.ts'
 import { bodyData } from '../world/choiceFact.ts'
-import type { StepRecord } from '../world/draft.ts'
 import type { Model } from '../world/model.ts'
 import type { World } from '../world/world.ts'
 
@@ -40,23 +39,6 @@ export function messageLabel(model: Model, body: Body, isLong = false): Localiza
 export function outputLabel(model: Model, body: Body): LocalizableText {
   const text = labelOf(model, body)
   return text === body.type || text === bodyText(body) ? bodyData(body) : labelAround(text, wordsIn(body))
-}
-
-/**
- * Returns the text of a step's outputs. Omits an output if the protocol hides it. Also omits an output if the
- * node sent a message of the same type in that step, because the message's arrow already shows it.
- */
-export function shownOutputs(
-  model: Model,
-  { outputs, sent }: StepRecord,
-): (LocalizableText & { readonly node: string })[] {
-  return outputs.flatMap(({ node, body }) => {
-    const label = outputLabel(model, body)
-    const isShownByMessage = sent.some(
-      (envelope) => envelope.from === node && envelope.body.type === body.type,
-    )
-    return isShownByMessage || label.text === '' ? [] : [{ node, ...label }]
-  })
 }
 
 /** Returns the words that a run was given: the names of its nodes and clients, its settings, and its requests' fields. */

@@ -1,4 +1,4 @@
-/** Compares a node's log before and after a step, and with the other nodes' logs. */
+/** Says what a step has changed in a node's picture, and compares its log with the other nodes' logs. */
 import type { SceneNode } from '../base/views/scene.ts'
 import type { ClusterNode } from '../base/views/view.ts'
 
@@ -11,6 +11,27 @@ export interface LogChange {
   readonly verb: (typeof LOG_VERBS)[number]
   readonly index: number
   readonly text: string
+}
+
+/** The event that a step has changed a value that the node's picture shows. An empty text is no value. */
+export interface ValueChange<Value> {
+  readonly column: string
+  readonly was: Value | undefined
+  readonly is: Value | undefined
+  readonly text: string
+}
+
+/** Those that the node still shows come first, in its order. */
+export function valueChanges<Value extends { readonly column: string; readonly text: string }>(
+  old: { readonly values: readonly Value[] },
+  node: { readonly values: readonly Value[] },
+): ValueChange<Value>[] {
+  const columns = new Set([...node.values, ...old.values].map(({ column }) => column))
+  return [...columns].flatMap((column) => {
+    const [was, is] = [old, node].map(({ values }) => values.find((one) => one.column === column))
+    const text = is?.text ?? ''
+    return text === (was?.text ?? '') ? [] : { column, was, is, text }
+  })
 }
 
 /** An entry that gets a new term is discarded and appended. One that arrives committed is only appended. */

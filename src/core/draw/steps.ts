@@ -6,8 +6,8 @@ import { actorOf } from '../world/actors.ts'
 import { disturbs } from '../world/choiceKinds.ts'
 import type { StepRecord } from '../world/draft.ts'
 import type { Model } from '../world/model.ts'
-import { listEffects, receiversFrom } from '../world/stepEffects.ts'
-import { messageLabel, shownOutputs } from './labels.ts'
+import { messageLabel } from './labels.ts'
+import { listReports, listStepEvents, type StepEvent } from './stepEvents.ts'
 import { diskEffectText, isShownWrite } from './timeline/effectRows.ts'
 
 export interface StepSummary {
@@ -41,7 +41,9 @@ export interface StepSummary {
 
 export function stepsOf(model: Model, steps: readonly StepRecord[]): StepSummary[] {
   return steps.map((step) => {
-    const { choice, threw, crashed } = step
+    const { choice } = step
+    const events = listStepEvents(model, step)
+    const hasFailed = events.some(({ kind }) => kind === 'threw' || kind === 'crashed')
     const message = 'parcel' in choice ? choice.parcel : null
     const node = actorOf(choice)
     const endpoints = message === null ? [] : [message.from, message.to]
@@ -54,8 +56,8 @@ export function stepsOf(model: Model, steps: readonly StepRecord[]): StepSummary
       who: [...who].filter((name) => model.nodes[name] !== undefined),
       types: message === null ? (choice.kind === 'request' ? [choice.body.type] : []) : [message.body.type],
       isFault: isFaultChoice(choice),
-      isSeen: shownOutputs(model, step).length > 0 || threw !== null || crashed.length > 0 || toClient,
-      did: actionsOf(model, step, node),
+      isSeen: listReports(events).length > 0 || hasFailed || toClient,
+      did: events.flatMap((event) => describeAction(model, event) ?? []),
     }
   })
 }
@@ -64,17 +66,17 @@ export function isFaultChoice(choice: StepRecord['choice']): boolean {
   return choice.kind !== 'request' && disturbs(choice)
 }
 
-/** Consecutive sends of the same message become one action. */
-function actionsOf(model: Model, record: StepRecord, actor: string | null): StepSummary['did'] {
-  // A message that a fault adds, such as a duplicate, comes from the network and not from its sender.
-  if ('parcel' in record.choice && record.choice.kind !== 'deliver') return []
-  const effects = listEffects(record)
-  return effects.flatMap((one, effect): StepSummary['did'] => {
-    if (one.list === 'wrote' && isShownWrite(one.effect))
-      return [{ node: one.node, mark: 'write', ...diskEffectText(one.effect), effect }]
-    if (one.list !== 'sent' || (one.from !== actor && model.nodes[one.from] === undefined)) return []
-    const receivers = receiversFrom(effects, effect)
-    const text = sentence`sends ${messageLabel(model, one.body)} to ${receivers.join(', ')}`
-    return receivers.length === 0 ? [] : [{ node: one.from, mark: 'log', ...text, effect }]
-  })
+/** A broadcast is one action. A check may send a request in the name of a node, which then counts as that node's. */
+function describeAction(model: Model, event: StepEvent): StepSummary['did'][number] | null {
+  if (event.kind === 'wrote' && isShownWrite(event.write))
+    return { node: event.node, mark: 'write', ...diskEffectText(event.write), effect: event.effect }
+  if (event.kind !== 'sent' || event.by === 'fault' || event.receivers.length === 0) return null
+  const { message, receivers, effect, by } = event
+  if (by === 'request' && model.nodes[message.from] === undefined) return null
+  return {
+    node: message.from,
+    mark: 'log',
+    ...sentence`sends ${messageLabel(model, message.body)} to ${receivers.join(', ')}`,
+    effect,
+  }
 }

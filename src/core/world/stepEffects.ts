@@ -1,5 +1,3 @@
-/** Lists a step's effects in the order in which they happened. A `StepRecord` stores them by kind. */
-import { sameCanonical } from '../base/canonical.ts'
 import type { EffectList, StepRecord } from './draft.ts'
 import type { Envelope } from './world.ts'
 
@@ -24,22 +22,4 @@ export function listEffects(record: StepRecord): StepEffect[] {
 /** Returns the messages that a step lost, whether to a drop or to another fault. */
 export function lostMessages({ choice, envelope, removed = [] }: StepRecord): readonly Envelope[] {
   return choice.kind === 'drop' && envelope !== null ? [envelope] : removed
-}
-
-/**
- * Returns the receivers of the broadcast that starts at `effects[index]`, which is a run of sends with the same
- * sender and body. Returns none if no broadcast starts there.
- */
-export function receiversFrom(effects: readonly StepEffect[], index: number): string[] {
-  const first = effects[index]
-  if (first?.list !== 'sent') return []
-  const isSame = (other: StepEffect | undefined): other is typeof first =>
-    other?.list === 'sent' && other.from === first.from && sameCanonical(other.body, first.body)
-  if (isSame(effects[index - 1])) return []
-  const receivers: string[] = []
-  for (const other of effects.slice(index)) {
-    if (!isSame(other)) break
-    receivers.push(other.to)
-  }
-  return receivers
 }

@@ -1,5 +1,6 @@
 /** Summarizes a run of a passed check from its faults and outputs, since learners name their own state. */
-import { labelOf, shownOutputs } from '../../core/draw/labels.ts'
+import { labelOf } from '../../core/draw/labels.ts'
+import { filterEvents, listStepEvents } from '../../core/draw/stepEvents.ts'
 import type { Choice } from '../../core/world/choice.ts'
 import type { StepRecord } from '../../core/world/draft.ts'
 import type { Model } from '../../core/world/model.ts'
@@ -98,13 +99,12 @@ export function survivedRun(
       close(({ node }) => node === `shard ${body['shard']}`)
       open('owned', `shard ${body['shard']}`, `group ${body['to']}`)
     }
-    for (const output of moment.outputs.filter(({ body }) => body.type !== ELECTED)) {
-      const { tx } = output.body
-      for (const { node, text } of shownOutputs(model, { ...moment, outputs: [output], sent: [] })) {
-        // Without their names, the decisions of two transactions would look like a contradiction.
-        const isUnnamed = typeof tx === 'string' && !text.includes(tx)
-        outputs.push({ node, at, text: isUnnamed ? `${text} ${tx}` : text })
-      }
+    for (const { node, body, label } of filterEvents(listStepEvents(model, moment), 'reported')) {
+      if (body.type === ELECTED) continue
+      // Without their names, the decisions of two transactions would look like a contradiction.
+      const [{ tx }, { text }] = [body, label]
+      const isUnnamed = typeof tx === 'string' && !text.includes(tx)
+      if (text !== '') outputs.push({ node, at, text: isUnnamed ? `${text} ${tx}` : text })
       latest = at
     }
     for (const crashed of moment.crashed) {

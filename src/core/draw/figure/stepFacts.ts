@@ -1,4 +1,4 @@
-/** Derives what a step did from its choice, its messages, and the difference between the scenes around it. */
+/** Shortens a step's events, and the changes between the scenes around it, to the facts that a figure narrates. */
 
 import { data, type LocalizableText, label, prose, shortened } from '../../base/text/localizableText.ts'
 import { ellipsize } from '../../base/text/text.ts'
@@ -6,12 +6,12 @@ import type { Fact, Verb } from '../../base/views/figure.ts'
 import type { Scene, SceneNode } from '../../base/views/scene.ts'
 import type { Body } from '../../node/node.ts'
 import { choiceFact } from '../../world/choiceFact.ts'
-import { isFaultKind } from '../../world/choiceKinds.ts'
 import type { StepRecord } from '../../world/draft.ts'
 import type { Model } from '../../world/model.ts'
-import { messageLabel, shownOutputs } from '../labels.ts'
+import { messageLabel } from '../labels.ts'
 import { statusGrammar } from '../live/statusGrammar.ts'
-import { LOG_VERBS, logChanges } from '../logChanges.ts'
+import { LOG_VERBS, logChanges, valueChanges } from '../nodeChanges.ts'
+import { filterEvents, listReports, listStepEvents, type StepEvent } from '../stepEvents.ts'
 
 /** More changes or kinds of message than these would bury the sentence. The picture shows the rest. */
 const MAX = { changes: 2, sends: 2, text: 60 }
@@ -23,9 +23,10 @@ export interface StepFacts {
 }
 
 export function stepFacts(model: Model, step: StepRecord, before: Scene, after: Scene): StepFacts {
-  const outputs = shownOutputs(model, step)
+  const events = listStepEvents(model, step)
+  const outputs = listReports(events)
   const changes = after.nodes.flatMap((node, i) => {
-    const announced = outputs.filter((one) => one.node === node.name)
+    const announced = outputs.flatMap((one) => (one.node === node.name ? one.label : []))
     return nodeChanges(before.nodes[i]!, node, announced).slice(0, MAX.changes)
   })
   const cause = causeOf(model, step, before, after)
@@ -34,18 +35,20 @@ export function stepFacts(model: Model, step: StepRecord, before: Scene, after: 
   const isTick = model.protocol.strict === true && step.choice.kind === 'wait'
   const isReply = after.clients.some(({ name }) => name === cause[0]?.node)
   const ending = [
-    ...step.crashed.flatMap((node) => [
-      fact(node, step.lostWrites ? 'crashesUnsynced' : 'crashes'),
+    ...filterEvents(events, 'crashed').flatMap(({ node, lostWrites }) => [
+      fact(node, lostWrites ? 'crashesUnsynced' : 'crashes'),
       ...forgottenBy(node, before),
     ]),
-    ...(step.threw === null ? [] : [fact('', 'throws', { text: shortened(prose(step.threw.message), 200) })]),
+    ...filterEvents(events, 'threw').map(({ text }) =>
+      fact('', 'throws', { text: shortened(prose(text), 200) }),
+    ),
   ]
   const actor = cause[0]?.node
   return {
     facts: [
       ...cause,
       ...changes.filter(({ node }) => node === actor),
-      ...sendsOf(model, step),
+      ...sendsOf(model, events),
       ...ending,
       ...changes.filter(({ node }) => node !== actor).slice(0, MAX.changes),
     ],
@@ -108,9 +111,9 @@ function partitionFact({ cuts }: Scene): Fact {
   })
 }
 
-function sendsOf(model: Model, { sent, choice }: StepRecord): Fact[] {
+function sendsOf(model: Model, events: readonly StepEvent[]): Fact[] {
   // The step's cause already describes the messages that a request or a fault puts in the network.
-  if (choice.kind === 'request' || isFaultKind(choice.kind)) return []
+  const sent = filterEvents(events, 'sent').flatMap(({ by, message }) => (by === 'handler' ? message : []))
   const byLabel = Map.groupBy(sent, ({ from, body }) => `${from} ${shortLabel(model, body).text}`)
   return [...byLabel.values()].slice(0, MAX.sends).map((all) => {
     const { from, body } = all[0]!
@@ -132,9 +135,7 @@ function nodeChanges(old: SceneNode, node: SceneNode, announced: readonly Locali
   const status = statusChanges(old.mood === 'down' ? { ...old, status: '' } : old, node)
   const log = logFacts(old, node)
   if (log.length > 0) return [...status, ...log]
-  const changed = node.values.filter(
-    ({ column, text }) => text !== '' && text !== old.values.find((one) => one.column === column)?.text,
-  )
+  const changed = valueChanges(old, node).flatMap(({ is, text }) => (text === '' ? [] : is!))
   const texts = [...announced, ...changed].map(({ text }) => text)
   const decision = texts.map((text) => DECISIONS.get(text)).find((verb) => verb !== undefined)
   if (decision !== undefined) return [fact(node.name, decision)]

@@ -9,7 +9,7 @@ import type { Envelope, World } from '../../world/world.ts'
 import { messageLabel } from '../labels.ts'
 import { isFaultChoice } from '../steps.ts'
 import { liveNodes, type NodeState } from './liveNodes.ts'
-import { expiryNews, lossNews, type News, stepEvents } from './stepEvents.ts'
+import { expiryNews, listNews, lossNews, type News } from './stepNews.ts'
 
 export interface Trace {
   readonly model: Model
@@ -91,7 +91,7 @@ function next(before: Chronicle, { model, worlds, moments }: Trace, index: numbe
   const isFault = isFaultChoice(choice) && choice.kind !== 'drop'
   const seen = new Set(isFault || before.seen.size > MAX_SEEN ? [] : before.seen)
   const isNew = (key: string): boolean => seen.size < seen.add(key).size
-  const news = stepEvents(model, step, before.nodes, drawn.nodes)
+  const news = listNews(model, step, before.nodes, drawn.nodes)
 
   const handled = envelope === null ? undefined : before.messages.get(envelope.id)
   const isPeriodic = news.length === 0 && (choice.kind === 'fire' || handled?.isRepeat === true)

@@ -1,4 +1,4 @@
-/** Tells what one step did, in the short sentences of a live view's list of events. */
+/** Shortens a step's events to the sentences of a live view's list. */
 
 import {
   data,
@@ -14,8 +14,9 @@ import { choiceFact } from '../../world/choiceFact.ts'
 import type { StepRecord } from '../../world/draft.ts'
 import type { Model } from '../../world/model.ts'
 import { STEP_WORDING, wordFact } from '../../world/stepWording.ts'
-import { messageLabel, shownOutputs } from '../labels.ts'
-import { entryAt, LOG_VERBS, logChanges } from '../logChanges.ts'
+import { messageLabel } from '../labels.ts'
+import { entryAt, LOG_VERBS, logChanges, valueChanges } from '../nodeChanges.ts'
+import { filterEvents, listReports, listStepEvents } from '../stepEvents.ts'
 import type { NodeState } from './liveNodes.ts'
 import { statusGrammar } from './statusGrammar.ts'
 
@@ -24,14 +25,15 @@ export type News = Omit<LiveEvent, 'timeUs' | 'at'>
 interface Predicate extends LocalizableText, Pick<News, 'plural' | 'isDetail'> {}
 
 /** Returns the step's own event, such as a fault or a request, followed by its effects on the nodes. */
-export function stepEvents(
+export function listNews(
   model: Model,
   step: StepRecord,
   before: readonly NodeState[],
   after: readonly NodeState[],
 ): News[] {
-  const { choice } = step
-  const outputs = shownOutputs(model, step)
+  const events = listStepEvents(model, step)
+  const [cause] = events
+  const outputs = listReports(events)
   const effects = after.flatMap((node, i): News[] => {
     const old = before[i]!
     if (old.mood === 'down' || node.mood === 'down') return []
@@ -39,18 +41,20 @@ export function stepEvents(
     // Every replica of a log announces the same entries, which `logNews` reports once.
     const own = node.log === null ? outputs.filter((output) => output.node === node.name) : []
     if (told.length > 0) return told
-    if (own.length > 0) return own.map(({ node: _, ...text }) => news(node.name, detail(text), 'plain', 1))
+    if (own.length > 0) return own.map((output) => news(node.name, detail(output.label), 'plain', 1))
     return valueNews(old, node)
   })
   // A timer is news only if it changes something. A new term or a new leader speaks for itself.
   const isTimeout =
-    choice.kind === 'fire' && effects.length > 0 && effects.every(({ tone }) => tone === 'plain')
+    cause.kind === 'fired' && effects.length > 0 && effects.every(({ tone }) => tone === 'plain')
   return [
     ...choiceNews(model, step),
-    ...(isTimeout ? [news(choice.node, detail(sentence`${choice.timer} timer fires`), 'warn', 1)] : []),
+    ...(isTimeout ? [news(cause.node, detail(sentence`${cause.timer} timer fires`), 'warn', 1)] : []),
     ...effects,
-    ...step.crashed.map((node) => news(node, action(label('crashes'), 'crash'), 'bad', 2)),
-    ...(step.threw === null ? [] : [news(null, prose(step.threw.message), 'bad', 2)]),
+    ...filterEvents(events, 'crashed').map(({ node }) =>
+      news(node, action(label('crashes'), 'crash'), 'bad', 2),
+    ),
+    ...filterEvents(events, 'threw').map(({ text }) => news(null, prose(text), 'bad', 2)),
   ]
 }
 
@@ -174,14 +178,10 @@ function logNews(old: NodeState, node: NodeState, others: readonly NodeState[]):
   })
 }
 
-function valueNews(old: NodeState, { name, values }: NodeState): News[] {
-  const textOf = (list: NodeState['values'], column: string): string =>
-    list.find((value) => value.column === column)?.text ?? ''
-  const columns = new Map([...values, ...old.values].map(({ column, isKey }) => [column, isKey]))
-  const changes = [...columns].flatMap(([column, isKey]) => {
-    const [heading, text] = [isKey ? column : label(column), textOf(values, column)]
-    if (text === textOf(old.values, column)) return []
+function valueNews(old: NodeState, node: NodeState): News[] {
+  const changes = valueChanges(old, node).map(({ column, was, is, text }) => {
+    const heading = (was ?? is)!.isKey ? column : label(column)
     return text === '' ? sentence`${heading} is now empty` : sentence`${heading} = ${text}`
   })
-  return changes.length === 0 ? [] : [news(name, detail(joined(changes)), 'plain', 0)]
+  return changes.length === 0 ? [] : [news(node.name, detail(joined(changes)), 'plain', 0)]
 }

@@ -2,7 +2,7 @@
 
 import { type LocalizableText, sentence } from '../../base/text/localizableText.ts'
 import type { SpanLane, SpansPicture } from '../../base/views/statePicture.ts'
-import { shownOutputs } from '../labels.ts'
+import { listReports, listStepEvents } from '../stepEvents.ts'
 import { type Interval, intervalsOf, type Point } from './intervals.ts'
 import { type RecordedRun, violationOf } from './recordedRun.ts'
 
@@ -24,7 +24,11 @@ export function spansPicture(run: RecordedRun, fromMs = 0, isPlayed = false): Sp
   const outputs = moments.flatMap((record, i) =>
     record.timeUs < start.us
       ? []
-      : shownOutputs(model, record).map((one) => ({ ...one, at: { us: record.timeUs, step: i + 1 } })),
+      : listReports(listStepEvents(model, record)).map(({ node, label }) => ({
+          node,
+          ...label,
+          at: { us: record.timeUs, step: i + 1 },
+        })),
   )
   const clients = intervals.filter(({ kind }) => kind === 'operation').map(({ lane }) => lane)
   let omitted = 0

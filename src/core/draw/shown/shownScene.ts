@@ -6,7 +6,7 @@ import type { Scene, SceneMessage, SceneNode, SceneValue } from '../../base/view
 import { textHue } from '../figure/hues.ts'
 import { labelOf } from '../labels.ts'
 import type { Trace } from '../live/chronicle.ts'
-import { conflictsOf, entryAt } from '../logChanges.ts'
+import { conflictsOf, entryAt } from '../nodeChanges.ts'
 import { headingOf, isOnDisk, type Selection, type ShowItem } from './selection.ts'
 import { diskOf, memoryOf, withFieldValues } from './variables.ts'
 

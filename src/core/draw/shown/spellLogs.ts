@@ -2,7 +2,7 @@
 import { t } from '../../base/text/language.ts'
 import type { Scene } from '../../base/views/scene.ts'
 import { type Line, termTone, toned } from '../../base/views/view.ts'
-import { conflictsOf, entryAt } from '../logChanges.ts'
+import { conflictsOf, entryAt } from '../nodeChanges.ts'
 import { beside, cell, widest } from '../pictures/cells.ts'
 import { trimLine } from './fitColumns.ts'
 import { termName, type VariableRow } from './variableRows.ts'

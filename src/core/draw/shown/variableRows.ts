@@ -4,7 +4,7 @@ import { t } from '../../base/text/language.ts'
 import { andList, commaList, sentences } from '../../base/text/phrasing.ts'
 import type { Scene, SceneNode, SceneValue } from '../../base/views/scene.ts'
 import type { NodeMark } from '../../base/views/statePicture.ts'
-import { entryAt, logChanges } from '../logChanges.ts'
+import { entryAt, logChanges } from '../nodeChanges.ts'
 import { markWord } from '../pictures/nodeMarks.ts'
 
 export interface VariableRow {

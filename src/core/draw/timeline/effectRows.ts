@@ -24,7 +24,7 @@ export function withEffectRows(
   })
 }
 
-function endsStep({ what }: TimelineRow): boolean {
+export function endsStep({ what }: Pick<TimelineRow, 'what'>): boolean {
   return what.kind === 'mark' && (what.mark === 'throw' || what.mark === 'crash' || what.mark === 'doubt')
 }
 

@@ -1,8 +1,9 @@
 /** Produces a short summary of the steps that a command took. */
 
 import { data, joined, type LocalizableText, prose, sentence } from '../../base/text/localizableText.ts'
-import { labelOf, messageLabel, outputLabel } from '../../draw/labels.ts'
+import { labelOf, messageLabel } from '../../draw/labels.ts'
 import { brief } from '../../draw/state.ts'
+import { filterEvents, listStepEvents } from '../../draw/stepEvents.ts'
 import { withoutHiddenFields } from '../../node/hiddenField.ts'
 import type { Body } from '../../node/node.ts'
 import { preempt } from '../../run/due.ts'
@@ -10,7 +11,6 @@ import { apply } from '../../world/apply.ts'
 import { bodyText, type Choice } from '../../world/choice.ts'
 import type { StepRecord } from '../../world/draft.ts'
 import type { Model } from '../../world/model.ts'
-import { listEffects } from '../../world/stepEffects.ts'
 import { choiceSentence } from '../../world/stepWording.ts'
 import type { Word } from '../problem.ts'
 import { NOTHING, noted, type Result, type Session } from '../session.ts'
@@ -54,15 +54,15 @@ export function noteOf(model: Model, steps: readonly StepRecord[]): LocalizableT
 function stepNote(model: Model, record: StepRecord): LocalizableText {
   const { choice } = record
   const clauses = [choiceSentence(choice, 'parcel' in choice ? (body) => readable(model, body) : undefined)]
-  const effects = listEffects(record).filter(({ list }) => list === 'outputs' || list === 'sent')
-  for (const [i, one] of effects.entries()) {
-    if (one.list === 'outputs') clauses.push(joined([one.node, readable(model, one.body)], ': '))
-    if (one.list !== 'sent') continue
-    const message = messageLabel(model, one.body)
+  const events = listStepEvents(model, record).filter(({ kind }) => kind === 'reported' || kind === 'sent')
+  for (const [i, event] of events.entries()) {
+    if (event.kind === 'reported') clauses.push(joined([event.node, readable(model, event.body)], ': '))
+    if (event.kind !== 'sent') continue
+    const [message, { to }] = [messageLabel(model, event.message.body), event.message]
     clauses.push(
-      effects[i - 1]?.list === 'sent'
-        ? sentence`${clauses.pop()!}, ${message} to ${one.to}`
-        : sentence`sends ${message} to ${one.to}`,
+      events[i - 1]?.kind === 'sent'
+        ? sentence`${clauses.pop()!}, ${message} to ${to}`
+        : sentence`sends ${message} to ${to}`,
     )
   }
   return joined(clauses, '; ')
@@ -71,10 +71,12 @@ function stepNote(model: Model, record: StepRecord): LocalizableText {
 /** Lists the outputs as the timeline labels them, and merges consecutive equal outputs of different nodes. */
 function outputsOf(model: Model, steps: readonly StepRecord[]): LocalizableText[] {
   const groups: { readonly nodes: string[]; readonly says: LocalizableText }[] = []
-  for (const { node, body } of steps.flatMap(({ outputs }) => outputs)) {
-    const label = labelOf(model, body)
-    if (label === '') continue
-    const says = label === body.type ? readable(model, body) : outputLabel(model, body)
+  const reporting = steps.filter(({ outputs }) => outputs.length > 0)
+  for (const { node, body, label } of reporting.flatMap((step) =>
+    filterEvents(listStepEvents(model, step), 'reported'),
+  )) {
+    if (label.text === '') continue
+    const says = labelOf(model, body) === body.type ? readable(model, body) : label
     const group = groups.at(-1)
     if (group?.says.text === says.text && !group.nodes.includes(node)) group.nodes.push(node)
     else groups.push({ nodes: [node], says })

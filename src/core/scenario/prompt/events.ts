@@ -1,8 +1,8 @@
-/** Turns the steps of a run into the events that an answer can show. */
+/** Shortens the events of a run's steps to the rows that an answer can show. */
 
 import { canonicalText } from '../../base/canonical.ts'
 import { data, sentence } from '../../base/text/localizableText.ts'
-import { labelOf } from '../../draw/labels.ts'
+import { filterEvents, listReports, listStepEvents, type StepEvent } from '../../draw/stepEvents.ts'
 import type { Body } from '../../node/node.ts'
 import { choiceFact } from '../../world/choiceFact.ts'
 import type { StepRecord } from '../../world/draft.ts'
@@ -29,7 +29,7 @@ export function listEvents(
     step.sent
       // A lie or a corruption may have changed it since.
       .flatMap(({ id }) => pending.get(id) ?? [])
-      .flatMap((envelope) => reader.readMessage(step, envelope, true)),
+      .flatMap((envelope) => reader.readMessage(step, envelope, 'inFlight')),
   )
   return mergeEvents([...happened, ...sent])
 }
@@ -50,14 +50,33 @@ class EventReader {
   constructor(private readonly model: Model) {}
 
   readStep(step: StepRecord): RunEvent[] {
-    return [...this.readCause(step), ...this.readOutputs(step)]
+    const events = listStepEvents(this.model, step)
+    const reports = Array.from(
+      Map.groupBy(listReports(events), ({ node }) => node),
+      ([node, outputs]) => ({
+        ...createEvent('output', step, [node]),
+        bodies: outputs.map(({ body }) => this.listWords(body)),
+      }),
+    )
+    // The sentence of a crash that is the step itself says more, such as that only the process has crashed.
+    const crashes = step.choice.kind === 'crash' ? [] : filterEvents(events, 'crashed')
+    return [
+      ...events.flatMap((event) => this.readCause(step, event)),
+      ...reports,
+      ...crashes.map(({ node }) => ({ ...createEvent('fault', step, []), says: sentence`${node} crashes` })),
+    ]
   }
 
-  readMessage(step: StepRecord, { from, to, body, sentUs }: Envelope, isInFlight: boolean): RunEvent[] {
+  readMessage(
+    step: StepRecord,
+    { from, to, body, sentUs }: Envelope,
+    fate: 'delivered' | 'lost' | 'inFlight',
+  ): RunEvent[] {
+    const isInFlight = fate === 'inFlight'
     const { names } = this.model.cluster
-    if (!names.includes(to) && !isInFlight && step.choice.kind === 'deliver') return []
+    if (!names.includes(to) && fate === 'delivered') return []
     const isRequest = !names.includes(from)
-    const lostTo = step.choice.kind === 'drop' && !isInFlight ? [to] : []
+    const lostTo = fate === 'lost' ? [to] : []
     const bodies = [isRequest ? listRequestWords(body) : this.listWords(body)]
     return [
       {
@@ -71,39 +90,20 @@ class EventReader {
     ]
   }
 
-  private readCause(step: StepRecord): RunEvent[] {
-    const { choice, envelope } = step
-    if (choice.kind === 'request' || choice.kind === 'wait') return []
-    if (choice.kind === 'cut') {
-      const fact = choiceFact(choice)
-      const says = wordFact(fact, STEP_WORDING[fact.verb].row?.says, this.model.cluster.names)
-      return [{ ...createEvent('fault', step, []), says }]
-    }
-    const crashes = step.crashed.map((node) => ({
-      ...createEvent('fault', step, []),
-      says: sentence`${node} crashes`,
-    }))
-    if (choice.kind === 'fire')
-      return [
-        { ...createEvent('timer', step, [choice.node]), says: sentence`timer ${choice.timer} fires` },
-        ...crashes,
-      ]
-    if (envelope !== null && (choice.kind === 'deliver' || choice.kind === 'drop'))
-      return [...this.readMessage(step, envelope, false), ...crashes]
-    const says = choiceSentence(choice, (body) => data(this.listWords(body).join(' ')))
+  private readCause(step: StepRecord, event: StepEvent): RunEvent[] {
+    if (event.kind === 'fired')
+      return [{ ...createEvent('timer', step, [event.node]), says: sentence`timer ${event.timer} fires` }]
+    if ((event.kind === 'delivered' || event.kind === 'lost') && event.envelope !== null)
+      return this.readMessage(step, event.envelope, event.kind)
+    const { choice } = step
+    const isCause = event.kind === 'chosen' || event.kind === 'delivered' || event.kind === 'lost'
+    if (!isCause || choice.kind === 'request' || choice.kind === 'wait') return []
+    const fact = choiceFact(choice)
+    const says =
+      choice.kind === 'cut'
+        ? wordFact(fact, STEP_WORDING[fact.verb].row?.says, this.model.cluster.names)
+        : choiceSentence(choice, (body) => data(this.listWords(body).join(' ')))
     return [{ ...createEvent('fault', step, []), says }]
-  }
-
-  /** Omits an output that the protocol hides, and one that a message of the same type already shows. */
-  private readOutputs(step: StepRecord): RunEvent[] {
-    const shown = step.outputs.filter(
-      ({ body }) =>
-        labelOf(this.model, body) !== '' && !step.sent.some((sent) => sent.body.type === body.type),
-    )
-    return [...Map.groupBy(shown, ({ node }) => node)].map(([node, outputs]) => ({
-      ...createEvent('output', step, [node]),
-      bodies: outputs.map(({ body }) => this.listWords(body)),
-    }))
   }
 
   private listWords(body: Body): readonly string[] {

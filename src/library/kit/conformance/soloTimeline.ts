@@ -7,13 +7,13 @@ import { canonicalText } from '../../../core/base/canonical.ts'
 import { data, type LocalizableText, sentence } from '../../../core/base/text/localizableText.ts'
 import type { Mark, TimelineRow, TimelineView } from '../../../core/base/views/view.ts'
 import { labelOf } from '../../../core/draw/labels.ts'
+import { listStepEvents, type StepEvent } from '../../../core/draw/stepEvents.ts'
 import { NO_LABEL, timeLabel } from '../../../core/draw/timeline/rowLabels.ts'
 import type { Body } from '../../../core/node/node.ts'
 import { begin } from '../../../core/world/apply.ts'
 import { bodyText, type Choice } from '../../../core/world/choice.ts'
 import type { StepRecord } from '../../../core/world/draft.ts'
 import type { Model } from '../../../core/world/model.ts'
-import { listEffects, receiversFrom, type StepEffect } from '../../../core/world/stepEffects.ts'
 import { choiceSentence } from '../../../core/world/stepWording.ts'
 import type { Solo } from './soloModel.ts'
 
@@ -75,21 +75,26 @@ function effectsOf(model: Model, solo: Solo, record: StepRecord): Row[] {
     isFlagged = true
     return [{ ...mark(solo, 'throw', `^ ${flag.text}`), remark: flag.text }]
   }
-  const effects = listEffects(record)
-  const rowsOf = (one: StepEffect, index: number): What[] => {
-    if (one.list === 'logs') return [mark(solo, 'log', one.text)]
-    if (one.list === 'wrote') return []
-    const text = textOf(model, one.body)
-    if (one.list === 'outputs')
+  const events = listStepEvents(model, record)
+  const rowsOf = (one: StepEvent): What[] => {
+    if (one.kind === 'logged') return [mark(solo, 'log', one.text)]
+    if (one.kind === 'threw') return [mark(solo, 'throw', one.text)]
+    if (one.kind === 'reported') {
+      const text = textOf(model, one.body)
       return [...(text === '' ? [] : [mark(solo, 'output', text)]), ...flagOf(one.body, [null])]
-    const receivers = receiversFrom(effects, index)
-    if (receivers.length === 0) return []
-    return [...arrow(solo, receivers.join(' '), text, 'sent'), ...flagOf(one.body, receivers)]
+    }
+    if (one.kind !== 'sent' || one.receivers.length === 0) return []
+    const { body } = one.message
+    return [
+      ...arrow(solo, one.receivers.join(' '), textOf(model, body), 'sent'),
+      ...flagOf(body, one.receivers),
+    ]
   }
-  const rows: Row[] = effects.flatMap((one, effect) => rowsOf(one, effect).map((what) => ({ what, effect })))
-  if (record.threw !== null) rows.push({ what: mark(solo, 'throw', record.threw.message) })
+  const rows = events.flatMap((one) =>
+    rowsOf(one).map((what): Row => ({ what, ...('effect' in one && { effect: one.effect }) })),
+  )
   if (!isFlagged) rows.push({ what: mark(solo, 'throw', flag!.text) })
-  if (record.crashed.length > 0) rows.push({ what: mark(solo, 'crash', 'crash') })
+  if (events.some(({ kind }) => kind === 'crashed')) rows.push({ what: mark(solo, 'crash', 'crash') })
   return rows
 }
 

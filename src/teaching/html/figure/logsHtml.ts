@@ -2,8 +2,8 @@
 
 import { say, t, tn } from '../../../core/base/text/language.ts'
 import type { Scene, SceneMessage, SceneNode } from '../../../core/base/views/scene.ts'
-import { conflictsOf, entryAt } from '../../../core/draw/logChanges.ts'
 import { describeDelay } from '../../../core/draw/networkNotes.ts'
+import { conflictsOf, entryAt } from '../../../core/draw/nodeChanges.ts'
 import { variableRows } from '../../../core/draw/shown/variableRows.ts'
 import { statusLetter } from '../../../core/draw/statusTerm.ts'
 import { escapeXml } from '../../../core/draw/svg/svgParts.ts'

@@ -156,3 +156,11 @@ test('a lie is named by its fields, and the prompt shows it in flight', () => {
     /r0 → r1 +prePrepare.*fake +in flight/,
   )
 })
+
+test('a node for which the protocol defines no lies says so', () => {
+  expect(new Typist('leases').fail('byzantine server forge').message).toContain('server')
+})
+
+test("a crash within a handler comes after the handler's output", () => {
+  expect(new Typist('vector-clocks').type('send act', 'deliver 1 crash=1')).toMatch(/event .*\n.*crashes/)
+})
