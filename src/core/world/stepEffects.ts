@@ -1,3 +1,4 @@
+/** Lists a step's effects in the order in which they happened. A `StepRecord` stores them by kind. */
 import type { EffectList, StepRecord } from './draft.ts'
 import type { Envelope } from './world.ts'
 

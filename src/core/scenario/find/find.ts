@@ -82,9 +82,8 @@ function describeOrigin({ moments }: Run, [first = '', ...rest]: readonly string
 function describeEffort(run: Run, { passes, totalRuns }: Rehearsal): Line[] {
   const [allowed, kinds] = [listAllowed(run), Object.keys(FAULT_NAMES) as FaultKind[]]
   const name = (some: readonly FaultKind[]): LocalizableText => joined(some.map((kind) => FAULT_NAMES[kind]))
-  const { tried = [], untried = [] } = Object.groupBy(kinds, (kind) =>
-    allowed.includes(kind) ? 'tried' : 'untried',
-  )
+  const tried = kinds.filter((kind) => allowed.includes(kind))
+  const untried = kinds.filter((kind) => !allowed.includes(kind))
   const [first, ...others] = passes.filter(({ bound }) => bound.driver === 'simulate').map(untriedIn)
   const absent = first?.filter((fault) => others.every((list) => list.includes(fault))) ?? []
   const states = Math.max(

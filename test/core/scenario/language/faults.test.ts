@@ -158,7 +158,7 @@ test('a lie is named by its fields, and the prompt shows it in flight', () => {
 })
 
 test('a node for which the protocol defines no lies says so', () => {
-  expect(new Typist('leases').fail('byzantine server forge').message).toContain('server')
+  expect(new Typist('leases').fail('byzantine server forge').message).toContain('could forge')
 })
 
 test("a crash within a handler comes after the handler's output", () => {
