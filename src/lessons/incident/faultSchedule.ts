@@ -3,6 +3,7 @@
 import { catchError } from '../../core/base/errors.ts'
 import { type RandomStream, randomStream } from '../../core/base/random.ts'
 import { applyNextDue } from '../../core/run/due.ts'
+import { findAbsence } from '../../core/scenario/commands/findAbsence.ts'
 import { judgeSoFar } from '../../core/scenario/judgeSoFar.ts'
 import { ScenarioProblem } from '../../core/scenario/problem.ts'
 import { Session, type SessionInput } from '../../core/scenario/session.ts'
@@ -99,8 +100,10 @@ export function drawFaultSchedule(
   return { seed, scenes, symptom }
 }
 
-/** Returns the reason why a command failed, or null. */
+/** Returns the reason why a command doesn't apply, or null once it has been executed. */
 export function tryCommand(session: Session, command: string): string | null {
+  const absence = findAbsence(session, command)
+  if (absence !== null) return absence
   const result = catchError(ScenarioProblem, () => session.execute(command))
   return result instanceof ScenarioProblem ? result.message : null
 }

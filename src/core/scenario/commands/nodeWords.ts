@@ -65,7 +65,7 @@ export function nodesWhere(session: Session, test: (slot: NodeSlot) => boolean):
   return session.run?.model.cluster.names.filter((name) => test(session.world.nodes[name]!)) ?? []
 }
 
-function findFollower({ current: { model }, world }: Session): string | undefined {
+export function findFollower({ current: { model }, world }: Session): string | undefined {
   const leader = findLeader(model, world)
   if (leader === undefined) return undefined
   const others = model.cluster.names.filter(

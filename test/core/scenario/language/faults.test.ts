@@ -2,6 +2,7 @@
 import { describe, expect, test } from 'vitest'
 import { storyOf } from '../../../../src/core/run/trace/token.ts'
 import { localUs } from '../../../../src/core/world/world.ts'
+import { tryCommand } from '../../../../src/lessons/incident/faultSchedule.ts'
 import { Typist } from '../prompt/typist.ts'
 
 function after(cluster: string, ...lines: string[]) {
@@ -164,3 +165,12 @@ test('a node for which the protocol defines no lies says so', () => {
 test("a crash within a handler comes after the handler's output", () => {
   expect(new Typist('vector-clocks').type('send act', 'deliver 1 crash=1')).toMatch(/event .*\n.*crashes/)
 })
+
+test.each(['drop RequestVote', 'drop write from n1', 'crash leader', 'restart n2'])(
+  'a random script skips %s if that is not there now',
+  (line) => {
+    const { session } = after('raft-kv', 'request ann n1 write').typist
+    expect(tryCommand(session, line)).not.toBeNull()
+    expect(session.current.moments).toHaveLength(1)
+  },
+)
