@@ -35,11 +35,34 @@ const SHORTCUTS = ['VERB', 'NAME=VALUE', 'send', 'break', 'fix', 'find', 'undo']
 /** Executes a line of a challenge, whose point is to choose each step. */
 export function executeMove(session: Session, line: string): Result {
   const { command, keyword } = selectCommand<Session, Command>(session, line) ?? {}
-  if (keyword === undefined || !SHORTCUTS.includes(command!.name)) return session.execute(line)
+  if (keyword === undefined || !SHORTCUTS.includes(command!.name)) return executeStep(session, line)
   throw new ScenarioProblem(
     keyword.column,
     sentence`a challenge has no "${keyword.text}", because you choose each step; type help for the moves`,
   )
+}
+
+/** A lost disk breaks almost any protocol, and an armed fault would choose a later step. */
+function executeStep(session: Session, line: string): Result {
+  const { guard } = session
+  const from = session.run?.moments.length ?? 0
+  session.guard = (run) => {
+    for (const { choice } of run.moments.slice(from)) {
+      if (choice.kind === 'arm')
+        throw new ScenarioProblem(
+          0,
+          sentence`in a challenge, a fault acts now, on a node or on a message in flight`,
+        )
+      if (choice.kind === 'crash' && choice.disk === 'lost')
+        throw new ScenarioProblem(0, sentence`in a challenge, a disk keeps what has been synced`)
+    }
+    guard?.(run)
+  }
+  try {
+    return session.execute(line)
+  } finally {
+    session.guard = guard
+  }
 }
 
 function challengeCommand(name: string, says: string): Command {

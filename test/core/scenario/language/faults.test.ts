@@ -1,6 +1,7 @@
 /** Tests slow links, faults that last for a time or wait for their moment, and the words for several nodes. */
 import { describe, expect, test } from 'vitest'
 import { storyOf } from '../../../../src/core/run/trace/token.ts'
+import { executeMove } from '../../../../src/core/scenario/commands/challengeHelp.ts'
 import { localUs } from '../../../../src/core/world/world.ts'
 import { tryCommand } from '../../../../src/lessons/incident/faultSchedule.ts'
 import { Typist } from '../prompt/typist.ts'
@@ -172,5 +173,15 @@ test.each(['drop RequestVote', 'drop write from n1', 'crash leader', 'restart n2
     const { session } = after('raft-kv', 'request ann n1 write').typist
     expect(tryCommand(session, line)).not.toBeNull()
     expect(session.current.moments).toHaveLength(1)
+  },
+)
+
+test.each(['wipe a1', 'crash a1 disk=lost', 'crash a1 after promise', 'drop promise'])(
+  'a challenge refuses %s',
+  (line) => {
+    const { session } = after('paxos').typist
+    expect(() => executeMove(session, line)).toThrow('in a challenge')
+    expect(session.current.moments).toEqual([])
+    expect(executeMove(session, 'crash a1').note).toContain('a1')
   },
 )
