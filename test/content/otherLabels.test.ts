@@ -1,5 +1,6 @@
 /** Changes every label and status, and tests that our lessons, tours and stored notebooks reach the same states and verdicts. */
 // @module-tag full
+// @module-tag long
 import { globSync } from 'node:fs'
 import { join } from 'node:path'
 import { expect, test } from 'vitest'
@@ -87,9 +88,13 @@ test('the known violations', () => {
   for (const lines of Object.values(KNOWN)) expectSame(lines)
 })
 
-test.each(globSync('test/compatible/v1.5.0/workspace/notebooks/*.md', { cwd: root }))('%s', (file) => {
-  expectSame(listLines(cellsOf(readDocument(join(root, file)))))
-})
+test.each(globSync('test/compatible/v1.5.0/workspace/notebooks/*.md', { cwd: root }))(
+  '%s',
+  { tags: 'ci' },
+  (file) => {
+    expectSame(listLines(cellsOf(readDocument(join(root, file)))))
+  },
+)
 
 test.each(newSession().protocols.map(({ name }) => name))('the lines that a prompt saves on %s', (name) => {
   expectSame(
@@ -97,7 +102,7 @@ test.each(newSession().protocols.map(({ name }) => name))('the lines that a prom
   )
 })
 
-test('a typed label is saved by its type and fields', () => {
+test('a typed label is saved by its type and fields', { tags: 'ci' }, () => {
   const session = newSession()
   const own = { ...session.protocols.find(({ name }) => name === 'deposit')!, label: () => 'parcel o1' }
   const labeled = new Session({ ...session, protocols: [own] })

@@ -112,7 +112,7 @@ function explainUnknownOutput(moments: readonly StepRecord[], word: string): Tra
     notice: sentence`run until waits for what a node reports, such as ${reported.join(', ')}.`,
     offers: [
       { line: 'undo', says: sentence`take back the last line` },
-      { line: 'check', says: sentence`judge the run as it is now` },
+      { line: 'check quick', says: sentence`judge the run as it is now` },
     ],
   }
 }

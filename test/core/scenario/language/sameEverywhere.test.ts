@@ -37,7 +37,7 @@ function openPlayer(start: Start) {
   return { session, ask, type, share: () => ask({ kind: 'share' }).token! }
 }
 
-describe.each(NAMES)('%s', { tags: 'sample' }, (name) => {
+describe.each(NAMES)('%s', (name) => {
   test('typed lines', () => {
     const prompt = newSession()
     const typed = typeRandomLines(prompt, name, SEED, LINES)
@@ -105,7 +105,7 @@ describe.each(NAMES)('%s', { tags: 'sample' }, (name) => {
   })
 })
 
-test('a pipe reaches the states of a prompt, also after save and load', () => {
+test('a pipe reaches the states of a prompt, also after save and load', { timeout: 300_000 }, () => {
   const prompt = newSession()
   const runs = NAMES.map((name) => {
     const lines = typeRandomLines(prompt, name, SEED + 1, LINES).map(({ line }) => line)

@@ -129,7 +129,7 @@ describe.each(protocols.map(({ name }) => name))('%s', { tags: 'full' }, (name) 
     const typist = new Typist(null)
     typist.width = 76
     expect(typist.type(`cluster ${name}`).split('\n').length).toBeLessThanOrEqual(5)
-    expect(typist.type('check')).not.toContain('✗')
+    expect(typist.type('check quick')).not.toContain('✗')
     const verbs = listVerbOffers(typist.session).map(({ line }) => line)
     for (const line of verbs) expect(typist.type(line).split('\n').length, line).toBeLessThanOrEqual(5)
     for (const line of typist.offers.filter((one) => !['help', 'break'].includes(one))) {
