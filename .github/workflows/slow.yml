@@ -22,14 +22,14 @@ jobs:
           - { run: 'test:slow -- released', shard: 1/2 }
           - { run: 'test:slow -- released', shard: 2/2 }
           - run: 'test:slow -- project shards'
-          - run: 'test:slow -- programStores problems listedSteps'
+          - run: 'test:slow -- programStores problems listedSteps otherLabels'
           - { run: 'test:slow -- mutation', shard: 1/2 }
           - { run: 'test:slow -- mutation', shard: 2/2 }
           - { run: 'test:slow -- exercises', shard: 1/2 }
           - { run: 'test:slow -- exercises', shard: 2/2 }
           - { run: 'test:slow -- browser lessonCells gitUrl', install: chromium firefox }
           # Every other slow suite, so that a new one needs no entry here.
-          - run: 'test:hostile -- --exclude "**/slow/{reference,rounds,simulateLaws,inspect,released*,project,shards,programStores,problems,listedSteps,mutation,exercises,browser,lessonCells,gitUrl}.slow.ts"'
+          - run: 'test:hostile -- --exclude "**/slow/{reference,rounds,simulateLaws,inspect,released*,project,shards,programStores,problems,listedSteps,otherLabels,mutation,exercises,browser,lessonCells,gitUrl}.slow.ts"'
             install: chromium
           - run: 'test:all -- protocols/duplicates'
           - run: 'test:nodes'

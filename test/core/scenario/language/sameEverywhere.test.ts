@@ -1,5 +1,6 @@
 /** Tests that the same lines reach the same state at a prompt, in a pipe, in a file, in a notebook and on the website. */
 // @module-tag full
+// @module-tag long
 import { describe, expect, test } from 'vitest'
 import { newSession } from '../../../../cli/course/kernels/newSession.ts'
 import { randomStream } from '../../../../src/core/base/random.ts'
@@ -37,8 +38,12 @@ function openPlayer(start: Start) {
   return { session, ask, type, share: () => ask({ kind: 'share' }).token! }
 }
 
+const CI_SAMPLE = ['deposit', 'two-phase-commit', 'raft-kv', 'paxos', 'gossip', 'leases', 'pbft']
+
 describe.each(NAMES)('%s', (name) => {
-  test('typed lines', () => {
+  const tags = CI_SAMPLE.includes(name) ? ['ci'] : []
+
+  test('typed lines', { tags }, () => {
     const prompt = newSession()
     const typed = typeRandomLines(prompt, name, SEED, LINES)
     const lines = typed.map(({ line }) => line)
@@ -69,7 +74,7 @@ describe.each(NAMES)('%s', (name) => {
       expect(stateHash(other.world), shown).toBe(stateHash(prompt.world))
   })
 
-  test('clicks', () => {
+  test('clicks', { tags }, () => {
     const { choose } = randomStream(SEED, name)
     const player = openPlayer({ lines: [`cluster ${name}`] })
     const { names } = player.session.current.model.cluster
