@@ -192,6 +192,7 @@ test('with reduced motion nothing plays by itself, and keys and taps control the
   await button(page, /^Pause n2/).tap()
   await button(page, /^Resume n2/).waitFor()
   await page.getByRole('radio', { name: 'Pause' }).press('ArrowRight')
+  await page.getByRole('radio', { name: 'Slow down' }).press('ArrowRight')
   await button(page, /^Cut off n3/).press('Space')
   await button(page, 'Heal the network').waitFor()
   await page.getByRole('tab', { name: 'Votes' }).tap()
