@@ -12,7 +12,7 @@ import { listEffects, type StepEffect } from '../world/stepEffects.ts'
 import type { Envelope } from '../world/world.ts'
 import { outputLabel } from './labels.ts'
 
-/** What the step was. `envelope` is null for a message that was never in the network. */
+/** The event that begins a step. `envelope` is null for a message that was never in the network. */
 type Cause =
   | { readonly kind: 'delivered'; readonly message: Parcel; readonly envelope: Envelope | null }
   | { readonly kind: 'lost'; readonly message: Parcel; readonly envelope: Envelope | null }

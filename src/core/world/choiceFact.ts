@@ -28,7 +28,7 @@ export interface FactValues {
   readonly links: readonly string[]
   /** The links, named briefly. */
   readonly route: string
-  /** What an armed fault will do, and when. */
+  /** An armed fault's effect and trigger. */
   readonly plan: LocalizableText
   /** What only the fullest description mentions: a timer's argument, a disk image, or the rates of clocks. */
   readonly detail: LocalizableText

@@ -9,7 +9,7 @@ export interface ScriptLine {
 
 /** One line that was typed, or the lines that one click stands for. `undo` removes an entry. */
 export interface ScriptEntry {
-  /** What a file or a link keeps. Typing these again, entry after entry, gives the same script. */
+  /** The lines that a file or a link keeps. Typing these again, entry after entry, gives the same script. */
   readonly typed: readonly string[]
   /** The lines that it adds to those of the run. */
   readonly lines: readonly ScriptLine[]
