@@ -12,7 +12,7 @@ const LABELS =
   granted, pending, unknown, rejected, drained, finished, recovered, power,
   detail, overview, due, spans, state, log, votes, tree,
   loss up to {1}%, duplicates up to {1}%, loss, losses, duplicates, duplication, partitions,
-  nobody, refuses, deadlock, blocked, asking, suspect,
+  nobody, refuses, deadlock, blocked, asking, suspect, incarnations,
   phase, promised, token, holder, version, locks, replied, added`.split(/,\s+/)
 
 /** Counts whose nouns come from tables. */

@@ -30,7 +30,10 @@ export const ELECTED = {
 } as const
 
 function server(name: string, status: string, timer: LiveNode['timer']): LiveNode {
-  const [mood, term] = [status === 'leader' ? 'leads' : 'plain', { number: 1, text: 'T1' }] as const
+  const [mood, term] = [
+    status === 'leader' ? 'leads' : 'plain',
+    { number: 1, text: 'term 1', letter: 'T' },
+  ] as const
   return {
     name,
     role: 'server',
@@ -52,7 +55,7 @@ function heartbeat(id: number, to: string): LiveMessage {
     id,
     from: 'n1',
     to,
-    label: 'Append T1',
+    label: 'heartbeat term 1',
     term: 1,
     isRepeat: true,
     fate: 'arrives',

@@ -10,7 +10,7 @@ import type { StepRecord } from '../world/draft.ts'
 import type { Model } from '../world/model.ts'
 import { listEffects, type StepEffect } from '../world/stepEffects.ts'
 import type { Envelope } from '../world/world.ts'
-import { outputLabel } from './labels.ts'
+import { fullLabel, outputLabel } from './labels.ts'
 
 /** The event that begins a step. `envelope` is null for a message that was never in the network. */
 type Cause =
@@ -36,7 +36,7 @@ type Effect = { readonly effect: number } & (
       readonly body: Body
       /** Empty if the protocol hides this output. */
       readonly label: LocalizableText
-      /** False if it is hidden, or if the node has also sent a message of its type, whose arrow says the same. */
+      /** False if it is hidden, or if the node has also sent a message whose arrow says the same. */
       readonly isNews: boolean
     }
   | { readonly kind: 'wrote'; readonly node: string; readonly write: DiskEffect }
@@ -102,7 +102,12 @@ function readEffect(
     case 'outputs': {
       const { node, body } = one
       const label = outputLabel(model, body)
-      const isEchoed = sent.some((message) => message.from === node && message.body.type === body.type)
+      const isEchoed = sent.some(
+        (other) =>
+          other.from === node &&
+          other.body.type === body.type &&
+          fullLabel(model, other.body) === fullLabel(model, body),
+      )
       return { kind: 'reported', effect, node, body, label, isNews: label.text !== '' && !isEchoed }
     }
   }

@@ -6,7 +6,7 @@ import type { LiveRecord } from '../base/views/liveView.ts'
  * pauses, partitions and incoming messages by itself.
  */
 export interface NodePicture {
-  /** A few words after the node's name, such as `leader T2`. */
+  /** A few words after the node's name, such as `leader, term 2`. */
   readonly status?: string
   /** Whether to mark the node with a star, as a leader or the holder of a lock. */
   readonly leads?: boolean

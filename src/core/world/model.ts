@@ -4,6 +4,7 @@
 
 import type { Json, Value } from '../base/canonical.ts'
 import type { DesignGap } from '../base/doubts.ts'
+import type { Label } from '../base/label.ts'
 import type { RandomStream } from '../base/random.ts'
 import type { Slip } from '../base/verdict.ts'
 import type { AnyNode, Body, StateView } from '../node/node.ts'
@@ -185,12 +186,10 @@ export interface ProtocolDefinition<Rules extends RuleSet<Rules> = AnyRules> {
    */
   readonly unchanged?: 'refused' | 'handled'
   /**
-   * Returns a short label for a message's arrow in a diagram. The default is the message type. `fits` is a
-   * callback that verifies a signature, so that the label can flag forgeries.
+   * Names a message or an output, in diagrams and at the prompt. The default is its type and its fields. `fits` verifies a
+   * signature, so that the label can flag forgeries.
    */
-  label?(body: Body, fits?: (by: string, value: Json, signature: Json) => boolean): string
-  /** Spells out a `label` that can't be read without a key. A figure asks for it with `# Draw: long labels`. */
-  longLabel?(body: Body, fits?: (by: string, value: Json, signature: Json) => boolean): string
+  label?(body: Body, fits?: (by: string, value: Json, signature: Json) => boolean): Label
   /**
    * Selects the state fields that diagrams show, for all roles. Prefer `view` in `defineNode`, where the
    * state is typed.

@@ -3,6 +3,7 @@
 import { canonicalJson, type Value } from '../../core/base/canonical.ts'
 import { isRecord, withoutUndefined } from '../../core/base/collections.ts'
 import { attempt } from '../../core/base/errors.ts'
+import type { Label } from '../../core/base/label.ts'
 import { ownValue } from '../../core/base/ownValue.ts'
 import { nearest } from '../../core/base/text/text.ts'
 import { type AnyNode, type Body, defineNode, NODE_FIELDS, type StateView } from '../../core/node/node.ts'
@@ -163,7 +164,7 @@ class ProtocolReader {
         eventually: this.predicates('eventually'),
       }),
       // `label` and `view` run while a diagram is drawn, so their errors must not propagate.
-      ...(label && { label: (body: Body) => attempt(() => String(label(body)), body.type) }),
+      ...(label && { label: (body: Body) => attempt(() => (label(body) ?? body.type) as Label, body.type) }),
       ...(view && { view: (state: Value, role: string) => attempt(() => view(state, role), state) }),
       rules: this.rules(),
       roles: isRecord(this.fields['roles'])

@@ -102,5 +102,5 @@ export const HOME_CLUSTER: readonly string[] = [
 
 /** Explains the labels of that cluster's messages. */
 export const HOME_LEGEND = phrase(
-  'T1 is term 1, which began with the first election. “Append T1 3+x4” asks a follower to add the command x4 after entry 3, and “ok T1 to 4” confirms every entry up to 4.',
+  'T1 is term 1, which began with the first election. “AppendEntries” asks a follower to add a command to its log, and “success” confirms every entry up to an index.',
 )

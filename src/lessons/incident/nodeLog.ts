@@ -1,8 +1,9 @@
 /** Derives a node's log from its steps and the incident's templates. Faults write nothing, except a restart. */
 import type { Json } from '../../core/base/canonical.ts'
 import { messageOf } from '../../core/base/errors.ts'
+import { joinParts, listParts } from '../../core/base/label.ts'
 import { t } from '../../core/base/text/language.ts'
-import { labelOf } from '../../core/draw/labels.ts'
+import { labelOf, readWholeLabel } from '../../core/draw/labels.ts'
 import type { Body, Event } from '../../core/node/node.ts'
 import { stepTwice } from '../../core/node/step.ts'
 import { fieldOf } from '../../core/scenario/eventLog.ts'
@@ -13,6 +14,7 @@ import { identityOf, type LocalOutcome, localOutcome } from '../../core/world/lo
 import type { Model } from '../../core/world/model.ts'
 import type { Arm } from '../../core/world/timers.ts'
 import { localUs, type NodeSlot } from '../../core/world/world.ts'
+import { restoreLoggedLabel, restoreLoggedValue } from '../../migrations/incidentLogs.ts'
 import type { LogTemplate } from '../format/incident/incident.ts'
 import { LessonProblem } from '../format/parseLesson.ts'
 import { RESTART_LINE } from './mystery.ts'
@@ -128,9 +130,13 @@ export function eventWords(logger: Logger, event: Event): string {
 
 export function logLine({ model, node, templates }: Logger, kind: LogTemplate['kind'], body: Body): string[] {
   const field = (path: string): string => {
-    if (path === 'label') return labelOf(model, body)
+    if (path === 'label')
+      return model.protocol.label === undefined
+        ? body.type
+        : restoreLoggedLabel(model.protocol.name, joinParts(listParts(readWholeLabel(model, body))))
     if (path === 'node') return node
     const value = fieldOf(body, path) ?? 'nothing'
+    if (kind === 'changed' && typeof value === 'string') return restoreLoggedValue(model.protocol.name, value)
     return Array.isArray(value)
       ? value.join(' ') || 'nothing'
       : typeof value === 'object'

@@ -62,6 +62,7 @@ export function templatesIn(file: string, source: string, options: Extraction = 
   const texts = new Expressions(source, tree)
   let found: readonly Found[] = []
   const rewordings: Rewording[] = []
+  const labels: Syntax[] = []
   const add = (text: string, isLabel: boolean, isSentence = false): void => {
     if (options.onlySentences && !isSentence) return
     found = found.concat(text.split(/\n\s*/).map((line) => ({ text: line, isLabel })))
@@ -93,6 +94,13 @@ export function templatesIn(file: string, source: string, options: Extraction = 
     const name = callee ? texts.sourceOf(callee) : (nameIn(node, 'key') ?? nameIn(node, 'id') ?? '')
     if (nameIn(node, 'tag') === 'sentence') return visitSentence(child(node, 'quasi')!)
     if (isOpaque(node) || ['source', ...skipped, ...internalErrors].includes(name)) return
+    // A label that has a name and parts is data.
+    if (
+      node.type === 'ArrayExpression' &&
+      labels.some(({ start, end }) => start < node.start && node.end <= end)
+    )
+      return
+    if (name === 'labelBy' || (name === 'label' && node.type === 'Property')) labels.push(node)
     if (callee) visitCall(node, name)
     else if (isText(node)) {
       const slots: Syntax[] = []

@@ -93,7 +93,7 @@ export function survivedRun(
     if (choice.kind === 'pause') open('paused', choice.node, 'paused')
     for (const { node, body } of moment.outputs.filter((one) => one.body.type === ELECTED)) {
       close((span) => span.kind === 'leads' && groupOf(model, node).includes(span.node))
-      open('leads', node, typeof body['term'] === 'number' ? `T${body['term']}` : 'leader')
+      open('leads', node, typeof body['term'] === 'number' ? `term ${body['term']}` : 'leader')
     }
     for (const { body } of moment.outputs.filter((one) => one.body.type === 'move' && owners.length > 0)) {
       close(({ node }) => node === `shard ${body['shard']}`)

@@ -31,7 +31,7 @@ export interface LiveNode extends Pick<ClusterNode, 'name' | 'side' | 'log' | 'l
   readonly mood: 'plain' | 'leads' | 'waits' | 'expired' | 'paused' | 'byzantine' | 'down'
   /** Set if the node still runs, but its protocol treats it as failed. */
   readonly isStopped?: true
-  /** The term, ballot, epoch or view, and how the protocol writes it, such as `T2`, whose `letter` is `T`. */
+  /** The term, ballot, epoch or view, and its text, such as `term 2`. Its `letter` is for a place that has no room for that. */
   readonly term: { readonly number: number; readonly text: string; readonly letter?: string } | null
   /** The lease that the node holds, or else the timer that fires next. */
   readonly timer: LiveTimer | null

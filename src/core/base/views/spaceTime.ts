@@ -26,7 +26,7 @@ export interface Arrow {
   readonly sent: number
   /** When the message was delivered or lost, or null if it stays in flight. */
   readonly ended: number | null
-  /** A `late` message was overtaken by one sent later. A `refusal` is the reply to a `refused` one. */
+  /** A `late` message was overtaken by one sent later, or its delay causes a violation. A `refusal` is the reply to a `refused` one. */
   readonly fate: 'plain' | 'lost' | 'late' | 'duplicate' | 'lie' | 'corrupted' | 'refused' | 'refusal'
   /** The author's name for the phase that the message belongs to. */
   readonly phase?: string
@@ -68,6 +68,6 @@ export interface DrawOptions {
   readonly phases: readonly { readonly name: string; readonly types: readonly string[] }[]
   /** What to leave out: timers and waits, the status that a node shows without being asked, or idle lanes. */
   readonly omitted?: readonly string[]
-  /** Whether the arrows have the protocol's long labels. */
+  /** Whether the arrows have every part of their labels. */
   readonly hasLongLabels?: boolean
 }

@@ -25,7 +25,7 @@ export interface NodeLog {
   readonly node: string
   readonly up: boolean
   readonly leads: boolean
-  /** The node's own description, such as `leader T2`. */
+  /** The node's own description, such as `leader, term 2`. */
   readonly status?: string | undefined
   /** The index of the first entry. A snapshot has replaced the earlier ones. */
   readonly start: number

@@ -94,7 +94,7 @@ function moodOf({ status, isByzantine }: NodeDetails, leads: boolean, waits: boo
 
 /** The tones of the data values that protocols share for an outcome, or for the wait before one. */
 const VALUE_TONES: readonly (readonly [RegExp, Tone])[] = [
-  [/^(?:commit|committed|confirmed|done|serving)$/, 'good'],
+  [/^(?:commit|doCommit|committed|confirmed|done|serving)$/, 'good'],
   [/^(?:abort|aborted|cancell?ed|compensated|dead)$/, 'fault'],
   [/^(?:prepared|collecting|suspect|frozen|waits)\b/, 'warn'],
 ]

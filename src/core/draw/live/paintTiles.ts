@@ -191,9 +191,12 @@ function tileLines(
 /** The top has the node's name on the left, and its term on the right. */
 function topBorder(node: LiveNode, { border, edge, width, pad }: Frame, isSelected: boolean): Line {
   const [topLeft, topRight, , , across = ''] = border
-  const term = node.term === null ? [] : toned(termTone(node.term.number), ` ${node.term.text} `)
   // The corners and the spaces around the name take four columns.
-  const room = width - 4 - 2 * pad - lineWidth(term)
+  const inside = width - 4 - 2 * pad
+  const { text = '', letter = '', number = 0 } = node.term ?? {}
+  const shown = textWidth(`${node.name} ${text} `) <= inside ? text : `${letter}${number}`
+  const term = node.term === null ? [] : toned(termTone(number), ` ${shown} `)
+  const room = inside - lineWidth(term)
   const name = cutLine(toned('strong', safeLine(node.name)), room)
   const title = [...toned(edge, ' '), ...name, ...toned(edge, ' ')]
   return [

@@ -46,6 +46,15 @@ export function splitStatus(status: string, term: number | undefined): Pick<Live
   }
 }
 
+const TERM_NOUNS: { readonly [letter: string]: string } = {
+  T: 'term',
+  B: 'ballot',
+  E: 'epoch',
+  V: 'view',
+  R: 'round',
+}
+
 function writtenTerm(letter: string, number: number): LiveNode['term'] {
-  return { number, letter, text: `${letter}${number}` }
+  const noun = TERM_NOUNS[letter]
+  return { number, letter, text: noun === undefined ? `${letter}${number}` : `${noun} ${number}` }
 }

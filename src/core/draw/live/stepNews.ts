@@ -84,8 +84,8 @@ function action(says: LocalizableText, verb: string): Predicate {
 }
 
 function condition(status: string, term: NodeState['term'] = null): Predicate {
-  const [name, is] = [label(status), term?.text]
-  return action(is === undefined ? sentence`is ${name}` : sentence`is ${name} in ${is}`, 'are')
+  const [name, is] = [label(status), term && label(term.text)]
+  return action(is === null ? sentence`is ${name}` : sentence`is ${name} in ${is}`, 'are')
 }
 
 function detail(text: LocalizableText): Predicate {
@@ -114,7 +114,7 @@ function statusNews(old: NodeState, node: NodeState): News[] {
     return [news(name, condition('blocked'), 'warn', 2)]
   if (isSame) return []
   if (term !== null && old.mood === 'leads' && mood === 'plain')
-    return [news(name, action(sentence`steps down in ${term.text}`, 'step'), 'warn', 2)]
+    return [news(name, action(sentence`steps down in ${label(term.text)}`, 'step'), 'warn', 2)]
   if (mood === 'waits' && (isSituation || isActivity))
     return [news(name, condition(status, null), 'warn', isSituation ? 2 : 0)]
   if (expiresUs !== null)
@@ -123,7 +123,7 @@ function statusNews(old: NodeState, node: NodeState): News[] {
     return status === '' || status === role ? [] : [news(name, detail(label(status)), 'plain', 1)]
   if (status === '' || old.status === status) {
     const weight = statusGrammar(old.status).isFollower ? 0 : 1
-    return [news(name, action(sentence`moves to ${term.text}`, 'move'), 'dim', weight)]
+    return [news(name, action(sentence`moves to ${label(term.text)}`, 'move'), 'dim', weight)]
   }
   if (pluralPredicate === null) return [news(name, condition(status, term), 'warn', 1)]
   return [news(name, { ...label(status), plural: pluralPredicate }, 'warn', 1)]
@@ -131,7 +131,7 @@ function statusNews(old: NodeState, node: NodeState): News[] {
 
 function leadership({ status, term }: NodeState, isSame: boolean): Predicate {
   if (term !== null)
-    return status === '' ? action(sentence`leads in ${term.text}`, 'lead') : condition(status, term)
+    return status === '' ? action(sentence`leads in ${label(term.text)}`, 'lead') : condition(status, term)
   return status === '' || isSame ? action(label('leads'), 'lead') : detail(label(status))
 }
 

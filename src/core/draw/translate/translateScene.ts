@@ -37,7 +37,7 @@ export function translateLive(view: LiveView, say: Say): LiveView {
   }
 }
 
-type Tile = Pick<LiveNode, 'role' | 'status'> & {
+type Tile = Pick<LiveNode, 'role' | 'status' | 'term'> & {
   readonly values: readonly Pick<LiveNode['values'][number], 'column' | 'isKey'>[]
 }
 
@@ -46,6 +46,7 @@ function translateNode<Node extends Tile>(node: Node, say: Say): Node {
     ...node,
     role: say(label(node.role)),
     status: say(label(node.status)),
+    term: node.term && { ...node.term, text: say(label(node.term.text)) },
     values: node.values.map((value) =>
       value.isKey ? value : { ...value, column: say(label(value.column)) },
     ),

@@ -8,9 +8,11 @@ import { defineProtocol } from '../../world/protocol.ts'
 import { BENIGN_FAULTS } from '../../world/tolerance.ts'
 import { listCell } from '../basics/pictureCells.ts'
 import { answered, yields } from '../shared/clients.ts'
+import { labelBy } from '../shared/labels.ts'
 import { isSameRequest, type Requester } from '../shared/requesters.ts'
 import { recovers, spares } from './breakerProperties.ts'
 import { type Mode, nextMode } from './breakerState.ts'
+import { checkoutLabel } from './fallback.ts'
 
 interface BreakerRules {
   /**
@@ -227,11 +229,16 @@ export const circuitBreaker = defineProtocol({
       params: { pages: 3, calls: 4, percent: 75, probes: 2, patienceMs: 250, refreshMs: 300 },
     },
   ],
-  label(body) {
-    const isComplete = body['harvest'] === 'all'
-    if (['asks', 'succeeded', 'failed'].includes(body.type)) return ''
-    if (body.type === 'checkout_ok') return isComplete ? 'paid' : 'ok (degraded)'
-    if (body.type === 'shows') return `${String(body['page'])}${isComplete ? '' : ' (degraded)'}`
-    return ['closed', 'open', 'half-open'].includes(body.type) ? `breaker ${body.type}` : body.type
-  },
+  label: labelBy(
+    {
+      asks: '',
+      succeeded: '',
+      failed: '',
+      shows: ({ page, harvest }) => (harvest === 'all' ? `${page}` : `${page} (degraded)`),
+      closed: 'breaker closed',
+      open: 'breaker open',
+      'half-open': 'breaker half-open',
+    },
+    checkoutLabel,
+  ),
 })

@@ -11,6 +11,7 @@ import { defineProtocol } from '../../world/protocol.ts'
 import { BENIGN_FAULTS } from '../../world/tolerance.ts'
 import { mapCells } from '../basics/pictureCells.ts'
 import { answered } from '../shared/clients.ts'
+import { labelBy } from '../shared/labels.ts'
 import { otherRequesters, type Requester } from '../shared/requesters.ts'
 
 const rules = {
@@ -137,6 +138,17 @@ export const harvest = property<Orders>({
   },
 })
 
+export const checkoutLabel = labelBy({
+  checkout: ({ order }) => ['checkout', `${order}`],
+  ask: ({ order }) => ['ask for suggestions', '|', `on ${order}`],
+  suggest: ({ order }) => ['suggestions', '|', `for ${order}`],
+  checkout_ok: ({ order, harvest }) => [
+    harvest === 'all' ? 'paid' : 'paid (degraded)',
+    `${order}`,
+    harvest !== 'all' && `${harvest}`,
+  ],
+})
+
 export const fallback = defineProtocol({
   name: 'fallback',
   source: 'Fox & Brewer, Harvest, Yield, and Scalable Tolerant Systems, HotOS 1999',
@@ -176,6 +188,5 @@ export const fallback = defineProtocol({
       except: { Harvest: 'the fallback responds without the data of a service that is late' },
     },
   ],
-  label: (body) =>
-    body.type === 'checkout_ok' ? (body['harvest'] === 'all' ? 'paid' : 'ok (degraded)') : body.type,
+  label: checkoutLabel,
 })

@@ -8,6 +8,7 @@ import { defineProtocol } from '../../world/protocol.ts'
 import { BENIGN_FAULTS } from '../../world/tolerance.ts'
 import { mapCells, storedUnder } from '../basics/pictureCells.ts'
 import { answered } from '../shared/clients.ts'
+import { formatValue, labelBy } from '../shared/labels.ts'
 import { spacedRequests } from '../shared/spacedRequests.ts'
 
 const rules = {
@@ -159,5 +160,13 @@ export const reconciliation = defineProtocol({
       ),
     },
   ],
-  label: ({ type, order }) => (order === undefined ? type : `${type} ${String(order)}`),
+  label: labelBy({
+    pay: ({ order }) => ['pay', `${order}`],
+    ship: ({ order }) => ['ship', `${order}`],
+    list: ['list paid orders'],
+    'all paid': ({ orders }) => ['paid orders', formatValue(orders)],
+    paid: ({ order }) => `paid ${order}`,
+    shipped: ({ order }) => `shipped ${order}`,
+    alarm: ({ order }) => `alarm for ${order}`,
+  }),
 })

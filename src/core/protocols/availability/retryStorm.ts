@@ -7,6 +7,7 @@ import { defineNode } from '../../node/node.ts'
 import { type Observation, property } from '../../world/property.ts'
 import { defineProtocol } from '../../world/protocol.ts'
 import { answered } from '../shared/clients.ts'
+import { labelBy } from '../shared/labels.ts'
 import { IDLE, type Load, type Overload, type Policy, type SecondStats, simulateSecond } from './overload.ts'
 
 type Config = Policy & Load
@@ -195,5 +196,5 @@ export const retryStorm = defineProtocol({
   properties: [answered, recovers, staysDown],
   // Each node simulates a service, its clients and the stall, so there is no network to inject faults into.
   tolerates: [],
-  label: (body) => (body.type === 'second' ? '' : body.type),
+  label: labelBy({ second: '' }),
 })

@@ -7,6 +7,7 @@ import { property } from '../../world/property.ts'
 import { defineProtocol } from '../../world/protocol.ts'
 import { BENIGN_FAULTS } from '../../world/tolerance.ts'
 import { answered, yields } from '../shared/clients.ts'
+import { formatValue, labelBy } from '../shared/labels.ts'
 
 /** A price message. The old version uses `cents`, and the new version introduces `amount`. */
 type Price = { readonly type: 'price'; readonly cents?: number; readonly amount?: string }
@@ -93,9 +94,13 @@ export const rollingUpgrade = defineProtocol({
   requests: { show: { to: 'server', fields: {}, says: 'shows a price that the other server knows' } },
   properties: [yields, rightPrice, { ...answered, quiet: true }],
   tolerates: [{ faults: BENIGN_FAULTS }],
-  label(body) {
-    if (body.type === 'show_ok') return String(body['price'])
-    if (body.type === 'unreadable') return 'finds no price'
-    return ['cents', 'amount'].filter((field) => field in body).join(', ') || body.type
-  },
+  label: labelBy({
+    ask: ['ask for price'],
+    price: ({ cents, amount }) => [
+      'price',
+      [cents && `cents=${cents}`, amount && `amount=${amount}`].filter(Boolean).join(', '),
+    ],
+    show_ok: ({ price }) => ['returns', formatValue(price)],
+    unreadable: 'finds no price',
+  }),
 })

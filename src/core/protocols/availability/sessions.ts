@@ -10,6 +10,7 @@ import { defineProtocol } from '../../world/protocol.ts'
 import { BENIGN_FAULTS } from '../../world/tolerance.ts'
 import { listCell } from '../basics/pictureCells.ts'
 import { yields } from '../shared/clients.ts'
+import { labelBy } from '../shared/labels.ts'
 import { spacedRequests } from '../shared/spacedRequests.ts'
 
 const rules = {
@@ -54,7 +55,7 @@ const balancer = (rule: typeof rules) =>
     },
     picture: ({ copyOf, open }) => ({
       values: {
-        routes: listCell(Object.entries(copyOf).map(([user, i]) => `${user}:#${i + 1}`)),
+        routes: listCell(Object.entries(copyOf).map(([user, i]) => `${user} to copy ${i + 1}`)),
         pending: listCell(Object.keys(open)),
       },
     }),
@@ -216,8 +217,13 @@ export const sessions = defineProtocol({
       ),
     },
   ],
-  label(body) {
-    if (body.type === 'show_ok') return body['isKnown'] === true ? 'basket' : 'logged out'
-    return body.type === 'serve' ? String(body['asks']) : body.type
-  },
+  label: labelBy({
+    serve: ({ asks, user }) => ['forward', `${asks} for ${user}`],
+    served: ({ isKnown }) => ['forward reply:', isKnown ? 'logged in' : 'logged out'],
+    keep: ({ user }) => ['store session', `of ${user}`],
+    find: ({ user }) => ['find session', `of ${user}`],
+    found: ({ isKnown }) => [isKnown ? 'has session' : 'no session'],
+    login_ok: ['logged in'],
+    show_ok: ({ isKnown }) => ['returns', isKnown ? 'basket' : 'logged out'],
+  }),
 })

@@ -8,6 +8,7 @@ import { type AnyProperty, property } from '../../world/property.ts'
 import { defineProtocol } from '../../world/protocol.ts'
 import { allFaultsExcept } from '../../world/tolerance.ts'
 import { answered } from '../shared/clients.ts'
+import { labelBy } from '../shared/labels.ts'
 import { spacedRequests } from '../shared/spacedRequests.ts'
 
 /**
@@ -150,12 +151,7 @@ const enforced = property<Unanswered>({
   },
 })
 
-const LABELS: { readonly [type: string]: string } = {
-  call_ok: 'ok',
-  error: 'refused',
-  admitted: 'admits',
-  refused: 'refuses',
-}
+const LABELS = { admitted: 'admits', refused: 'refuses' }
 
 export const tokenBucket = defineProtocol({
   name: 'token-bucket',
@@ -186,5 +182,5 @@ export const tokenBucket = defineProtocol({
       ),
     },
   ],
-  label: ({ type }) => LABELS[type] ?? type,
+  label: labelBy({ ...LABELS, call_ok: ['admitted'] }),
 })

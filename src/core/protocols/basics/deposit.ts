@@ -3,6 +3,7 @@ import { type Context, defineNode, type OperationId } from '../../node/node.ts'
 import { defineProtocol } from '../../world/protocol.ts'
 import { BENIGN_FAULTS, type Tolerance } from '../../world/tolerance.ts'
 import { effectOnce } from '../shared/effectOnce.ts'
+import { formatValue, labelBy } from '../shared/labels.ts'
 import { attributed, booked, confirmedIsKept } from './depositProperties.ts'
 import { listCell } from './pictureCells.ts'
 
@@ -132,11 +133,12 @@ export const deposit = defineProtocol({
       requests: PAYMENTS,
     },
   ],
-  label(body) {
-    if (body.type === 'pay_ok') return 'paid'
-    if (body.type === 'opens') return `ledger: ${(body['booked'] as string[]).join(' ') || 'empty'}`
-    if (body.type === 'effect')
-      return `booked ${Number(body['times']) > 1 ? `${body['times']} times` : body['id']}`
-    return body.type
-  },
+  label: labelBy({
+    pay: ({ id }) => ['pay', formatValue(id)],
+    add: ({ id }) => ['add', formatValue(id)],
+    added: ({ id }) => ['added', formatValue(id)],
+    pay_ok: ({ id }) => ['paid', formatValue(id)],
+    opens: ({ booked }) => `ledger: ${(booked as string[]).join(' ') || 'empty'}`,
+    effect: ({ id, times }) => (Number(times) > 1 ? `booked ${times} times` : `booked ${id}`),
+  }),
 })

@@ -5,6 +5,7 @@
 import { type Context, defineNode } from '../../node/node.ts'
 import { property } from '../../world/property.ts'
 import { defineProtocol } from '../../world/protocol.ts'
+import { labelBy } from '../shared/labels.ts'
 
 type Config = { readonly letters: number }
 
@@ -89,5 +90,5 @@ export const twoGenerals = defineProtocol({
     faults: ['duplicate', 'pause', 'drift', 'delay'],
     params: { letters },
   })),
-  label: (body) => (body.type === 'letter' ? `letter ${body['n']}` : body.type),
+  label: labelBy({ letter: ({ n }) => [`letter ${n}`] }),
 })

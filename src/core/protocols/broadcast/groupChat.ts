@@ -1,6 +1,6 @@
 /** The parts of a group chat that both broadcast protocols share. */
-import type { Body } from '../../node/node.ts'
 import type { Tolerance } from '../../world/tolerance.ts'
+import { formatValue, labelBy } from '../shared/labels.ts'
 
 export type Write = { readonly type: 'write'; readonly text: string }
 
@@ -16,9 +16,9 @@ export const WRITES: NonNullable<Tolerance['requests']> = ['ann', 'bob', 'carl',
   }),
 )
 
-/** Labels the requests and outputs. */
-export function chatLabel(body: Body): string {
-  if (body.type === 'write') return `write ${body['text']}`
-  if (body.type === 'deliver') return `delivers ${body['text']}`
-  return body.type === 'wrote' ? '' : body.type
-}
+export const chatLabel = labelBy({
+  write: ({ text }) => ['write', formatValue(text)],
+  post: ({ text }) => ['post', formatValue(text)],
+  deliver: ({ text }) => `delivers ${text}`,
+  wrote: '',
+})

@@ -5,6 +5,7 @@
 import { type Context, defineNode } from '../../node/node.ts'
 import { defineProtocol } from '../../world/protocol.ts'
 import { drawPosts } from '../clocks/distinctPosts.ts'
+import { formatValue, labelBy } from '../shared/labels.ts'
 import { totalOrder, validityAtRest } from './broadcastProperties.ts'
 import { chatLabel, MEMBERS, WRITES, type Write } from './groupChat.ts'
 
@@ -83,8 +84,10 @@ export const sequencerBroadcast = defineProtocol({
   load: drawPosts,
   properties: [totalOrder, validityAtRest],
   tolerates: [{ faults: ['pause', 'drift', 'delay'], requests: WRITES }],
-  label(body) {
-    if (body.type === 'post') return String(body['text'])
-    return body.type === 'numbered' ? `#${body['number']} ${body['text']}` : chatLabel(body)
-  },
+  label: labelBy(
+    {
+      numbered: ({ text, number }) => [`number ${number}:`, formatValue(text)],
+    },
+    chatLabel,
+  ),
 })

@@ -7,6 +7,7 @@ import { type Context, defineNode } from '../../node/node.ts'
 import { defineProtocol } from '../../world/protocol.ts'
 import { causalInvariants } from '../clocks/causalOrder.ts'
 import { drawPosts } from '../clocks/distinctPosts.ts'
+import { formatValue, labelBy } from '../shared/labels.ts'
 import { fifoOrder, totalOrder, validityAtRest } from './broadcastProperties.ts'
 import { chatLabel, MEMBERS, WRITES, type Write } from './groupChat.ts'
 
@@ -118,8 +119,11 @@ export const totalOrderBroadcast = defineProtocol({
   load: drawPosts,
   properties: [totalOrder, fifoOrder, ...causalInvariants, validityAtRest],
   tolerates: [{ faults: ['pause', 'drift', 'delay'], requests: WRITES }],
-  label(body) {
-    if (body.type === 'post') return `${body['text']} t=${body['stamp']}`
-    return body.type === 'ack' ? `ack t=${body['stamp']}` : chatLabel(body)
-  },
+  label: labelBy(
+    {
+      post: ({ text, stamp }) => ['post', `${formatValue(text)}, timestamp ${stamp}`],
+      ack: ({ stamp }) => ['ack', `timestamp ${stamp}`],
+    },
+    chatLabel,
+  ),
 })

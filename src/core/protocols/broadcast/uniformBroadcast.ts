@@ -118,5 +118,5 @@ export const uniformBroadcast = defineProtocol({
       requests: WRITES,
     },
   ],
-  label: (body) => (body.type === 'post' ? String(body['text']) : chatLabel(body)),
+  label: chatLabel,
 })

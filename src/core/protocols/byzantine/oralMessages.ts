@@ -6,6 +6,7 @@
 import { type Context, defineNode } from '../../node/node.ts'
 import { defineProtocol } from '../../world/protocol.ts'
 import { listCell } from '../basics/pictureCells.ts'
+import { formatValue, labelBy } from '../shared/labels.ts'
 import {
   assignGenerals,
   type CommanderConfig,
@@ -202,15 +203,13 @@ export const oralMessages = defineProtocol({
     const forged = liar.peers.map((name) => [...first, name])
     return [...own, ...forged].flatMap((path) => ORDERS.map((value) => ({ type: 'order', path, value })))
   },
-  label({ type, value, path }) {
-    const through = Array.isArray(path) ? path.slice(1) : []
-    const what =
-      type === 'command'
-        ? `orders ${String(value)}`
-        : type === 'decide'
-          ? `decides ${String(value)}`
-          : String(value)
-    return through.length === 0 ? what : `${what} (${through.join(' ')})`
-  },
+  label: labelBy({
+    command: ({ value }) => `orders ${value}`,
+    decide: ({ value }) => `decides ${value}`,
+    order({ value, path }) {
+      const relays = Array.isArray(path) ? path.slice(1) : []
+      return [formatValue(value), relays.length > 0 && `via ${relays.join(' then ')}`]
+    },
+  }),
   pictures: oralMessagesPictures,
 })

@@ -3,10 +3,12 @@
  * them are Byzantine (Castro & Liskov, OSDI 1999).
  */
 
-import type { Json } from '../../base/canonical.ts'
+import type { Label } from '../../base/label.ts'
+import type { Body } from '../../node/node.ts'
 import { assignAlike, defineProtocol } from '../../world/protocol.ts'
 import { allFaultsExcept, BENIGN_FAULTS, type Tolerance } from '../../world/tolerance.ts'
 import { answered, yields } from '../shared/clients.ts'
+import { formatValue, labelBy } from '../shared/labels.ts'
 import { loadOf } from '../shared/load.ts'
 import { pbftLies } from './pbftLies.ts'
 import { pbftPictures } from './pbftPicture.ts'
@@ -113,36 +115,34 @@ export const pbft = defineProtocol({
   load: loadOf(5, (_rng, i) => ({ type: 'submit', command: `x${i}` })),
   tolerates,
   lies: (said, liar) => [...pbftLies(said, liar), ...pbftTricks(said, liar)],
-  label(body) {
-    const { type, view, seq, command, certificates, proposals } = body
-    const trick = 'trick' in body ? ` (${String(body['trick'])})` : ''
-    switch (type) {
-      case 'submit':
-      case 'request':
-        return `${type} ${String(command)}`
-      case 'prePrepare':
-        return `propose ${String(seq)}=${String(command)}`
-      case 'prepare':
-      case 'commit':
-        return `${type} ${String(seq)}=${String(command)}`
-      case 'execute':
-        return `execute ${String(body['index'])}: ${String(command)}`
-      case 'viewChange':
-        return `view ${String(view)}? ${proposalsText(certificates)}${trick}`
-      case 'newView':
-        return `view ${String(view)}: ${proposalsText(proposals)}${trick}`
-      case 'history':
-        return `done: ${(body['commands'] as readonly string[]).join(' ')}`
-      case 'submit_ok':
-        return `done, ${String(body['index'])}`
-      default:
-        return type
-    }
-  },
+  label: labelBy({
+    submit: ({ command }) => ['submit', formatValue(command)],
+    request: ({ command }) => ['REQUEST', formatValue(command)],
+    prePrepare: (body) => labelProposal('PRE-PREPARE', body),
+    prepare: (body) => labelProposal('PREPARE', body),
+    commit: (body) => labelProposal('COMMIT', body),
+    viewChange({ view, certificates, trick }) {
+      const prepared = (certificates as readonly (Proposal & { view: number })[]).map(
+        (one) => `${one.command} prepared as seq ${one.seq} in view ${one.view}`,
+      )
+      return [
+        'VIEW-CHANGE',
+        `view ${view}, ${prepared[0] ?? 'nothing prepared'}${trick ? ` (${trick})` : ''}`,
+        ...prepared.slice(1),
+      ]
+    },
+    newView({ view, proposals, trick }) {
+      const all = (proposals as readonly Proposal[]).map(({ seq, command }) => `${command} as seq ${seq}`)
+      return ['NEW-VIEW', `view ${view}, ${all.join(' and ') || 'no proposals'}${trick ? ` (${trick})` : ''}`]
+    },
+    history: ({ commands }) => ['state transfer', `executed ${formatValue(commands)}`],
+    submit_ok: ({ index }) => ['REPLY', '|', `for seq ${index}`],
+    execute: ({ index, command }) => `executes ${command}, seq ${index}`,
+  }),
   pictures: pbftPictures,
 })
 
-function proposalsText(list: Json | undefined): string {
-  const all = Array.isArray(list) ? (list as readonly Proposal[]) : []
-  return all.map(({ seq, command }) => `${seq}=${command}`).join(' ') || 'none'
+/** A replica matches votes by all three fields, so they are all essential. */
+function labelProposal(name: string, { command, seq, view }: Body): Label {
+  return [name, formatValue(command), `seq ${seq}`, `view ${view}`, '|']
 }

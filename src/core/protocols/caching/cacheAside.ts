@@ -2,9 +2,9 @@
  * Cache-aside with leases on a miss and invalidation from the database's log (Nishtala et al., Scaling
  * Memcache at Facebook, 2013, sections 3.2.1 and 4.1).
  */
-import type { Body } from '../../node/node.ts'
 import { defineProtocol } from '../../world/protocol.ts'
 import { BENIGN_FAULTS } from '../../world/tolerance.ts'
+import { labelBy, valuePart } from '../shared/labels.ts'
 import { type ClientRules, cacheClient, clientRules } from './cacheClient.ts'
 import {
   cacheConvergence,
@@ -21,6 +21,29 @@ import { type DatabaseRules, databaseRules, FIRST_PRICE, priceDatabase } from '.
 interface CacheAsideRules extends ClientRules, CacheRules, DatabaseRules {}
 
 const rules: CacheAsideRules = { ...clientRules, ...cacheRules, ...databaseRules }
+
+const label = labelBy(
+  {
+    get: ['get'],
+    select: ['SELECT'],
+    update: ['UPDATE'],
+    delete: ['delete'],
+    ok: ['delete ok'],
+    wait: ['miss:', 'retry later'],
+    miss: ({ token }) => ['miss', token !== null && `with lease ${token}`],
+    hit: ({ value }) => ['hit', valuePart(value)],
+    row: ({ value }) => ['returns', valuePart(value)],
+    updated: ({ value }) => ['updated', `to ${valuePart(value)}`],
+    fill: ({ value, token }) => [
+      'fill',
+      [valuePart(value), token !== null && `lease ${token}`].filter(Boolean).join(', '),
+    ],
+    queried: ({ by }) => `query by ${by}`,
+    resumed: 'restarted',
+    expired: 'lease expired',
+  },
+  (body) => (body['value'] === undefined ? body.type : `${body.type} ${valuePart(body['value'])}`),
+)
 
 export const cacheAside = defineProtocol({
   name: 'cache-aside',
@@ -80,14 +103,3 @@ export const cacheAside = defineProtocol({
   properties: [noStaleEntry, noStaleRead, noStampede, cacheConvergence, clientsProgress, noReadInversion],
   label,
 })
-
-function label({ type, token, value, by }: Body): string {
-  if (type === 'miss' && token !== null) return `lease ${String(token)}`
-  if (type === 'fill' && token !== null) return `fill ${String(value)} (${String(token)})`
-  if (type === 'row') return String(value)
-  if (type === 'updated') return 'ok'
-  if (type === 'queried') return `query by ${String(by)}`
-  if (type === 'resumed') return 'restarted'
-  if (type === 'expired') return 'lease expired'
-  return value === undefined ? type : `${type} ${String(value)}`
-}

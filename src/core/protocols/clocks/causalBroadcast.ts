@@ -6,6 +6,7 @@ import { type Context, defineNode } from '../../node/node.ts'
 import { defineProtocol } from '../../world/protocol.ts'
 import { allFaultsExcept } from '../../world/tolerance.ts'
 import { mapCells } from '../basics/pictureCells.ts'
+import { formatValue, labelBy } from '../shared/labels.ts'
 import { causalInvariants, nothingHeldBack } from './causalOrder.ts'
 import { drawPosts } from './distinctPosts.ts'
 import type { VectorStamp } from './logicalClocks.ts'
@@ -107,11 +108,13 @@ export const causalBroadcast = defineProtocol({
       })),
     },
   ],
-  label(body) {
-    if (body.type === 'post')
-      return `${body['text']} ${Object.values(body['stamp'] as VectorStamp).join(' ')}`
-    if (body.type === 'write') return String(body['text'])
-    if (body.type === 'deliver') return `shows ${body['text']}`
-    return body.type === 'wrote' ? '' : body.type
-  },
+  label: labelBy({
+    write: ({ text }) => ['write', formatValue(text)],
+    post: ({ text, stamp }) => [
+      'post',
+      `${formatValue(text)}, vector [${Object.values(stamp as VectorStamp).join(' ')}]`,
+    ],
+    deliver: ({ text }) => `shows ${text}`,
+    wrote: '',
+  }),
 })

@@ -6,6 +6,7 @@ import { type Context, defineNode } from '../../node/node.ts'
 import { excusesProgress } from '../../world/choiceKinds.ts'
 import { type AnyProperty, property } from '../../world/property.ts'
 import { defineProtocol } from '../../world/protocol.ts'
+import { labelBy } from '../shared/labels.ts'
 import { completeCut, consistentCut, exactCut } from './cuts.ts'
 
 const OPENING_BALANCE = 100
@@ -140,10 +141,11 @@ export const chandyLamport = defineProtocol({
       ],
     },
   ],
-  label(body) {
-    if (body.type === 'payment') return dollars(AMOUNT)
-    if (body.type === 'on its way') return `records ${dollars(AMOUNT)} in flight`
-    if (body.type === 'record' && 'amount' in body) return `records ${dollars(Number(body['amount']))}`
-    return body.type === 'event' ? '' : body.type
-  },
+  label: labelBy({
+    pay: ({ to }) => ['pay', `${to}`],
+    payment: ['payment', dollars(AMOUNT)],
+    'on its way': `records ${dollars(AMOUNT)} in flight`,
+    record: ({ amount }) => (amount === undefined ? 'record' : `records ${dollars(Number(amount))}`),
+    event: '',
+  }),
 })

@@ -5,6 +5,7 @@ import type { Protocol } from '../../world/model.ts'
 import type { AnyProperty } from '../../world/property.ts'
 import { assignAlike, defineProtocol } from '../../world/protocol.ts'
 import { allFaultsExcept, type Tolerance } from '../../world/tolerance.ts'
+import { labelBy } from '../shared/labels.ts'
 import { completeCut, consistentCut, exactCut } from './cuts.ts'
 import { clockCondition, nothingIgnored, strongClockCondition } from './happensBefore.ts'
 
@@ -17,6 +18,8 @@ interface Clock<Stamp extends Json> {
   /** Returns the timestamp of this node's next event. `now` reads the physical clock, in milliseconds. */
   readonly tick: (own: Stamp, self: string, now: () => number) => Stamp
   readonly text: (stamp: Stamp) => string
+  /** Writes a timestamp for a label, where no heading explains its numbers. */
+  readonly describe: (stamp: Stamp) => string
 }
 
 type Request =
@@ -160,12 +163,13 @@ export function clockProtocol<Stamp extends Json>(
       ...properties,
     ],
     tolerates: definition.tolerates ?? [],
-    label(body) {
-      // Label each message with its timestamp.
-      if (body.type === 'event' || body.type === 'told') return clock.text(body['stamp'] as Stamp)
-      if (body.type === 'on its way') return `${body['id']} was in flight`
-      return body.type
-    },
+    label: labelBy({
+      record: 'record snapshot',
+      tell: ({ to }) => ['tell', `${to}`],
+      told: ({ stamp }) => [clock.describe(stamp as Stamp)],
+      event: ({ stamp }) => `event at ${clock.describe(stamp as Stamp)}`,
+      'on its way': ({ id }) => `${id} was in flight`,
+    }),
   })
 }
 
@@ -183,7 +187,7 @@ export const lamportClocks = clockProtocol<number>({
   name: 'lamport-clocks',
   source: 'Lamport, Time, Clocks, and the Ordering of Events in a Distributed System, CACM 1978',
   says: 'each event gets a higher timestamp than every event that happened before it',
-  clock: { zero: () => 0, tick: (own) => own + 1, text: String },
+  clock: { zero: () => 0, tick: (own) => own + 1, text: String, describe: (stamp) => `timestamp ${stamp}` },
   onHear: (own, heard) => Math.max(own, heard),
   before: (a, b) => a < b,
   tolerates: [
@@ -199,6 +203,7 @@ export const vectorClocks = clockProtocol<VectorStamp>({
     zero: (names) => Object.fromEntries(names.map((name) => [name, 0])),
     tick: (own, self) => ({ ...own, [self]: own[self]! + 1 }),
     text: (stamp) => Object.values(stamp).join(' '),
+    describe: (stamp) => `vector [${Object.values(stamp).join(' ')}]`,
   },
   onHear: (own, heard) =>
     Object.fromEntries(Object.keys(own).map((name) => [name, Math.max(own[name]!, heard[name]!)])),

@@ -30,7 +30,7 @@ type Decide = { readonly node: string; readonly tx: string; readonly decision: D
 /** Returns the diagram label for a vote, a decision or an effect, or null for any other message. */
 export function commitLabel(body: Body): string | null {
   if (body.type === 'decide') return String(body['decision'])
-  if (body.type === 'vote') return body['yes'] === true ? 'yes' : 'no'
+  if (body.type === 'vote') return body['yes'] === true ? 'vote yes' : 'vote no'
   if (body.type === 'effect') return Number(body['times']) > 1 ? `applied ${String(body['times'])} times` : ''
   return null
 }

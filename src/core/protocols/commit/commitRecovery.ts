@@ -10,7 +10,9 @@ import { type Context, defineNode } from '../../node/node.ts'
 import { defineProtocol } from '../../world/protocol.ts'
 import { BENIGN_FAULTS } from '../../world/tolerance.ts'
 import { listCell } from '../basics/pictureCells.ts'
-import { atomicCommit, commitLabel, type Decision, someCommit } from './atomicCommit.ts'
+import { labelBy } from '../shared/labels.ts'
+import { atomicCommit, type Decision, someCommit } from './atomicCommit.ts'
+import { oneCommitLabel } from './commitLabels.ts'
 import { coordinatorPicture, participantPicture } from './commitPicture.ts'
 import { noLostWork } from './noLostWork.ts'
 import { recordDeleted } from './recordDeleted.ts'
@@ -375,10 +377,11 @@ export const commitRecovery = defineProtocol({
     ]),
     { faults: BENIGN_FAULTS, params: { readers: 2, patienceMs: 400 }, except: READ_ONLY },
   ],
-  label(body) {
-    if (body.type === 'forget') return 'erases record'
-    if (body.type === 'stop') return 'has only read'
-    if (body.type === 'decision') return String(body['decision'])
-    return commitLabel(body) ?? body.type
-  },
+  label: labelBy(
+    {
+      forget: 'erases record',
+      stop: 'has only read',
+    },
+    oneCommitLabel,
+  ),
 })

@@ -7,8 +7,10 @@ import { type Context, defineNode, type OperationId } from '../../node/node.ts'
 import { defineProtocol } from '../../world/protocol.ts'
 import { mapCells, storedUnder } from '../basics/pictureCells.ts'
 import { effectOnce } from '../shared/effectOnce.ts'
+import { labelBy } from '../shared/labels.ts'
 import { spacedRequests } from '../shared/spacedRequests.ts'
-import { agreement, commitLabel, stability } from './atomicCommit.ts'
+import { agreement, stability } from './atomicCommit.ts'
+import { labelOutcome, twoPhaseLabel } from './commitLabels.ts'
 
 type ToOrders =
   { readonly type: 'place'; readonly tx: string } | { readonly type: 'deducted'; readonly tx: string }
@@ -136,5 +138,5 @@ export const dualWrite = defineProtocol({
     },
   ],
   properties: [agreement, stability, effectOnce],
-  label: (body) => commitLabel(body) ?? (body.type === 'place_ok' ? String(body['decision']) : body.type),
+  label: labelBy({ place_ok: labelOutcome }, twoPhaseLabel),
 })

@@ -4,7 +4,9 @@
  */
 import { type Context, defineNode } from '../../node/node.ts'
 import { defineProtocol } from '../../world/protocol.ts'
-import { atomicCommit, commitLabel, type Decision } from './atomicCommit.ts'
+import { labelBy } from '../shared/labels.ts'
+import { atomicCommit, type Decision } from './atomicCommit.ts'
+import { oneCommitLabel } from './commitLabels.ts'
 import { coordinatorPicture, participantPicture } from './commitPicture.ts'
 
 type ToCoordinator =
@@ -119,5 +121,5 @@ export const inquiryCommit = defineProtocol({
   // This protocol is incorrect by design.
   tolerates: [],
   properties: atomicCommit(),
-  label: (body) => (body.type === 'decision' ? String(body['decision']) : (commitLabel(body) ?? body.type)),
+  label: labelBy({ can: ({ yes }) => [yes ? 'can commit' : 'cannot commit'] }, oneCommitLabel),
 })

@@ -12,7 +12,9 @@ import { BENIGN_FAULTS } from '../../world/tolerance.ts'
 import { listCell } from '../basics/pictureCells.ts'
 import { backoffMs } from '../paxos/backoff.ts'
 import { paxosRules } from '../paxos/paxos.ts'
-import { atomicCommit, commitLabel, type Decision, someCommit } from './atomicCommit.ts'
+import { labelBy } from '../shared/labels.ts'
+import { atomicCommit, type Decision, someCommit } from './atomicCommit.ts'
+import { oneCommitLabel } from './commitLabels.ts'
 import { paxosCommitPictures } from './paxosCommitPicture.ts'
 import { type StoredVotes, votingParticipant } from './votingParticipant.ts'
 
@@ -255,7 +257,7 @@ function coordinator(rule: PaxosCommitRules) {
       const accepted = (yes: boolean) =>
         listCell(
           Object.entries(votes)
-            .flatMap(([name, vote]) => (vote.yes === yes ? `${name}@${vote.ballot}` : []))
+            .flatMap(([name, vote]) => (vote.yes === yes ? `${name} (ballot ${vote.ballot})` : []))
             .sort(),
         )
       const phase = decision ?? (leads === null ? null : promises === null ? 'collecting' : 'recovering')
@@ -318,15 +320,23 @@ export const paxosCommit = defineProtocol({
       staysDown: { count: 2, among: ['tm1', 'tm2', 'tm3', 'tm4', 'tm5'] },
     },
   ],
-  label(body) {
-    const { type, ballot } = body
-    if (type === 'decision') return String(body['decision'])
-    if (type === 'promise' || type === 'store') {
-      const votes = Object.values(body['votes'] as { readonly [name: string]: boolean | StoredVote })
-      const words = votes.map((vote) => ((typeof vote === 'boolean' ? vote : vote.yes) ? 'yes' : 'no'))
-      return [type, ...words].join(' ')
-    }
-    return commitLabel(body) ?? (ballot === undefined ? type : `${type} ${String(ballot)}`)
-  },
+  label: labelBy(
+    {
+      ballot: ({ ballot }) => ['phase 1a', `ballot ${ballot}`],
+      promise: ({ ballot, votes }) => ['promise', `ballot ${ballot}, ${listVotes(votes) || 'no votes'}`],
+      store: ({ ballot, votes }) => [
+        'accept',
+        [ballot !== undefined && `ballot ${ballot}`, listVotes(votes)].filter(Boolean).join(', '),
+      ],
+      stored: ({ ballot, votes }) => ['accepted', `ballot ${ballot}`, listVotes(votes)],
+    },
+    oneCommitLabel,
+  ),
   pictures: paxosCommitPictures,
 })
+
+function listVotes(votes: unknown): string {
+  return Object.entries(votes as { readonly [name: string]: boolean | StoredVote })
+    .map(([name, vote]) => `${name}=${(typeof vote === 'boolean' ? vote : vote.yes) ? 'yes' : 'no'}`)
+    .join(' ')
+}

@@ -9,7 +9,8 @@ import { type Context, defineNode } from '../../node/node.ts'
 import { property } from '../../world/property.ts'
 import { defineProtocol } from '../../world/protocol.ts'
 import { BENIGN_FAULTS } from '../../world/tolerance.ts'
-import { atomicCommit, commitLabel, type Decision, someCommit } from './atomicCommit.ts'
+import { atomicCommit, type Decision, someCommit } from './atomicCommit.ts'
+import { oneCommitLabel } from './commitLabels.ts'
 import { coordinatorPicture } from './commitPicture.ts'
 import { type StoredVotes, votingParticipant } from './votingParticipant.ts'
 
@@ -160,5 +161,5 @@ export const standbyCommit = defineProtocol({
       staysDown: { count: 1, among: ['tm'] },
     },
   ],
-  label: (body) => (body.type === 'decision' ? String(body['decision']) : (commitLabel(body) ?? body.type)),
+  label: oneCommitLabel,
 })

@@ -6,7 +6,8 @@ import { type Context, defineNode, type Message } from '../../node/node.ts'
 import { defineProtocol } from '../../world/protocol.ts'
 import { allFaultsExcept, BENIGN_FAULTS } from '../../world/tolerance.ts'
 import { listCell } from '../basics/pictureCells.ts'
-import { atomicCommit, commitLabel, type Decision } from './atomicCommit.ts'
+import { atomicCommit, type Decision } from './atomicCommit.ts'
+import { threePhaseLabel } from './commitLabels.ts'
 
 /**
  * A process in `wait` has voted Yes and is uncertain of the outcome. A process in `preCommitted` knows that
@@ -340,14 +341,5 @@ export const threePhaseCommit = defineProtocol({
       except: { AC5: 'termination assumes reliable links and a detector that reports every failure' },
     },
   ],
-  label: (body) =>
-    body.type === 'decision'
-      ? String(body['decision'])
-      : body.type === 'down'
-        ? `${String(body['who'])} is down`
-        : body.type === 'state'
-          ? `state ${String(body['phase'])}`
-          : body.type === 'stop'
-            ? '' // The diagram already shows the `stop` timer.
-            : (commitLabel(body) ?? body.type),
+  label: threePhaseLabel,
 })

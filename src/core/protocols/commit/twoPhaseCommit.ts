@@ -6,16 +6,17 @@
  * has forced it to disk, and a participant forces its Yes vote before sending it.
  */
 
-import { EMPTY_TEXT } from '../../base/emptyText.ts'
 import { type Context, defineNode, type OperationId } from '../../node/node.ts'
 import type { Assignment } from '../../world/model.ts'
 import { defineProtocol } from '../../world/protocol.ts'
 import { allFaultsExcept, BENIGN_FAULTS } from '../../world/tolerance.ts'
 import { mapCells, storedUnder } from '../basics/pictureCells.ts'
 import { effectOnce } from '../shared/effectOnce.ts'
-import { atomicCommit, commitLabel, type Decision, someCommit } from './atomicCommit.ts'
+import { formatValue, labelBy } from '../shared/labels.ts'
+import { atomicCommit, type Decision, someCommit } from './atomicCommit.ts'
 import { blockedRows, exclusiveLocks, waitsForEverything } from './blockedRows.ts'
 import { abortHasNoEffect, commitIsApplied } from './clientOutcome.ts'
+import { twoPhaseLabel } from './commitLabels.ts'
 import { inDoubtParticipant } from './inDoubtParticipant.ts'
 import { twoPhaseCommitPictures } from './inDoubtPicture.ts'
 import { noFracturedRead } from './noFracturedRead.ts'
@@ -280,12 +281,14 @@ export const twoPhaseCommit = defineProtocol({
       requests: [{ atMs: 0, client: 'client', to: 'tm', body: { type: 'begin', tx: 't1', row: 'a' } }],
     },
   ],
-  label(body) {
-    if (body.type === 'forget') return `forgets ${String(body['tx'])}`
-    if (body.type === 'wait') return `${String(body['tx'])} waits for ${String(body['for'])}`
-    if (body.type === 'decision' || body.type === 'begin_ok') return String(body['decision'])
-    if (body.type === 'read_ok') return body['tx'] === null ? EMPTY_TEXT : String(body['tx'])
-    return commitLabel(body) ?? body.type
-  },
+  label: labelBy(
+    {
+      forget: ({ tx }) => `forgets ${tx}`,
+      wait: (body) => `${body['tx']} waits for ${body['for']}`,
+      read: ({ row }) => ['read', `row ${row}`],
+      read_ok: ({ tx }) => ['returns', tx === null ? formatValue(tx) : `${tx}'s write`],
+    },
+    twoPhaseLabel,
+  ),
   pictures: twoPhaseCommitPictures,
 })

@@ -8,7 +8,8 @@
  */
 import { defineProtocol } from '../../world/protocol.ts'
 import { BENIGN_FAULTS } from '../../world/tolerance.ts'
-import { atomicCommit, commitLabel, someCommit } from './atomicCommit.ts'
+import { atomicCommit, someCommit } from './atomicCommit.ts'
+import { xaLabel } from './commitLabels.ts'
 import { CALLS, type Call } from './xaCalls.ts'
 import { manager } from './xaCoordinator.ts'
 import { damageReported, logEnds } from './xaProperties.ts'
@@ -119,11 +120,5 @@ export const xa = defineProtocol({
       except: HEURISTIC,
     })),
   ],
-  label(body) {
-    if (body.type === 'answer') return body['outcome'] === 'ok' ? 'ok' : String(body['outcome'])
-    if (body.type === 'list') return (body['branches'] as readonly string[]).join(' ') || 'nothing'
-    if (body.type === 'erase') return 'erases record'
-    if (body.type === 'report') return `damage at ${String(body['at'])}`
-    return `${commitLabel(body) ?? body.type}${body['byHand'] === true ? ' by hand' : ''}`
-  },
+  label: xaLabel,
 })

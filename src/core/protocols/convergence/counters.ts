@@ -7,6 +7,7 @@ import type { Body } from '../../node/node.ts'
 import { defineProtocol } from '../../world/protocol.ts'
 import { BENIGN_FAULTS } from '../../world/tolerance.ts'
 import { listCell } from '../basics/pictureCells.ts'
+import { formatValue } from '../shared/labels.ts'
 import { type GossipRules, gossipRules, type ReplicatedType, replica, replicas } from './replica.ts'
 import {
   convergence,
@@ -95,7 +96,7 @@ export const gCounter = defineProtocol({
   cluster: ['a', 'b'],
   rules,
   roles: (rule) => ({ replica: replica(growOnly(rule), rule) }),
-  ...replicas(sum),
+  ...replicas((counts: Counts) => `counts ${listCounts(counts)}`),
   requests: { add, get },
   properties: [strongConvergence, convergence, noLostCount, eventualDelivery],
   tolerates: [
@@ -111,7 +112,9 @@ export const pnCounter = defineProtocol({
   cluster: ['a', 'b'],
   rules,
   roles: (rule) => ({ replica: replica(positiveNegative(rule), rule) }),
-  ...replicas(difference),
+  ...replicas(
+    ({ up, down }: { up: Counts; down: Counts }) => `added ${listCounts(up)}, subtracted ${listCounts(down)}`,
+  ),
   requests: {
     add,
     subtract: { to: 'replica', fields: { by: 1 }, says: 'decrements the counter at this replica' },
@@ -123,3 +126,7 @@ export const pnCounter = defineProtocol({
     { faults: BENIGN_FAULTS, names: ['a', 'b', 'c'], params: { gossipMs: 300 }, staysDown: ONE_REPLICA_DOWN },
   ],
 })
+
+function listCounts(counts: Counts): string {
+  return formatValue(Object.entries(counts).map(([replica, count]) => `${replica}=${count}`))
+}

@@ -7,6 +7,7 @@ import type { Body } from '../../node/node.ts'
 import { defineProtocol } from '../../world/protocol.ts'
 import { BENIGN_FAULTS } from '../../world/tolerance.ts'
 import { versionCells } from '../registers/versionCells.ts'
+import { formatValue, valuePart } from '../shared/labels.ts'
 import { loadOf } from '../shared/load.ts'
 import { type GossipRules, gossipRules, type ReplicatedType, replica, replicas } from './replica.ts'
 import {
@@ -61,7 +62,7 @@ export const lastWriterWins = defineProtocol({
   cluster: ['a', 'b'],
   rules,
   roles: (rule) => ({ replica: replica(registerType(rule), rule) }),
-  ...replicas(query),
+  ...replicas(describeStamped),
   requests: {
     put: { to: 'replica', fields: { value: 'A' }, says: 'writes the value' },
     add: {
@@ -92,3 +93,7 @@ export const lastWriterWins = defineProtocol({
     },
   ],
 })
+
+export function describeStamped({ value, at }: Stamped): string[] {
+  return value === null ? [formatValue(value)] : [valuePart(value), `timestamp ${at}`]
+}

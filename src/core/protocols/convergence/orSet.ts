@@ -7,6 +7,7 @@
 import { defineProtocol } from '../../world/protocol.ts'
 import { BENIGN_FAULTS } from '../../world/tolerance.ts'
 import { listCell } from '../basics/pictureCells.ts'
+import { formatValue } from '../shared/labels.ts'
 import { spacedRequests } from '../shared/spacedRequests.ts'
 import { type GossipRules, gossipRules, type ReplicatedType, replica, replicas } from './replica.ts'
 import { eventualDelivery, ONE_REPLICA_DOWN, replicatedSet } from './replicaProperties.ts'
@@ -71,7 +72,7 @@ export const orSet = defineProtocol({
   cluster: ['a', 'b'],
   rules,
   roles: (rule) => ({ replica: replica(setType(rule), rule) }),
-  ...replicas(elements),
+  ...replicas(describeSet),
   requests: {
     add: { to: 'replica', fields: { element: 'milk' }, says: 'adds the element at this replica' },
     remove: { to: 'replica', fields: { element: 'milk' }, says: 'removes the element at this replica' },
@@ -96,3 +97,10 @@ export const orSet = defineProtocol({
     },
   ],
 })
+
+function describeSet({ added, removed }: Parameters<typeof elements>[0]): string {
+  const tagged = Object.entries(added).map(([tag, element]) =>
+    removed.includes(tag) ? `tag ${tag} removed` : `${element} tagged ${tag}`,
+  )
+  return tagged.join(', ') || formatValue(null)
+}

@@ -8,8 +8,9 @@ import { defineProtocol } from '../../world/protocol.ts'
 import { allFaultsExcept, BENIGN_FAULTS } from '../../world/tolerance.ts'
 import { versionCells } from '../registers/versionCells.ts'
 import { answered } from '../shared/clients.ts'
+import { formatValue, labelBy } from '../shared/labels.ts'
 import { otherRequesters, type Requester } from '../shared/requesters.ts'
-import { isLater, type Stamped } from './lastWriterWins.ts'
+import { describeStamped, isLater, type Stamped } from './lastWriterWins.ts'
 import { convergence } from './replicaProperties.ts'
 
 const rules = {
@@ -139,11 +140,10 @@ export const readRepair = defineProtocol({
       staysDown: { count: 1, probe: { type: 'get' } },
     },
   ],
-  label(body) {
-    const copy = body['copy'] as Stamped | undefined
-    if (copy !== undefined) return `${body.type} ${String(copy.value ?? EMPTY_TEXT)}`
-    if (body.type === 'holds') return `holds ${String(body['value'] ?? EMPTY_TEXT)}`
-    if (body.type === 'get_ok') return String(body['value'] ?? EMPTY_TEXT)
-    return body.type === 'put' ? `put ${String(body['value'])}` : body.type
-  },
+  label: labelBy({
+    read: ['read'],
+    write: ({ copy }) => ['write', ...describeStamped(copy as Stamped), '|'],
+    copy: ({ copy }) => ['read reply', ...describeStamped(copy as Stamped), '|'],
+    holds: ({ value }) => `holds ${formatValue(value)}`,
+  }),
 })

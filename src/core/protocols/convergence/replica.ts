@@ -10,6 +10,7 @@ import type { NodePicture } from '../../node/picture.ts'
 import type { Parameter, ProtocolDefinition } from '../../world/model.ts'
 import { assignAlike } from '../../world/protocol.ts'
 import { listCell } from '../basics/pictureCells.ts'
+import { formatValue, labelBy } from '../shared/labels.ts'
 
 /**
  * A client update, as the properties see it. `f` is the request type, and `seen` lists the IDs of the updates
@@ -178,20 +179,21 @@ const gossipMs: Parameter = { default: 100, says: 'how often a replica sends its
 
 /** Returns the definition fields that all CRDT protocols share. */
 export function replicas<S extends Json>(
-  query: (state: S) => Json,
+  describe: (state: S) => string | string[],
   params: { readonly [name: string]: Parameter } = {},
 ) {
-  const format = (value: Json) =>
-    Array.isArray(value) ? value.join(' ') || EMPTY_TEXT : String(value ?? EMPTY_TEXT)
   return {
     params: { gossipMs, ...params },
     assign: (names, given) => assignAlike('replica', names, given),
-    label(body) {
-      if (body.type === 'state') return `has ${format(query(body['state'] as S))}`
-      if (body.type === 'holds') return `holds ${format(body['value'] ?? null)}`
-      if (body.type === 'get_ok') return format(body['value'] ?? null)
-      const what = body['element'] ?? body['by'] ?? body['value']
-      return what === undefined ? body.type : `${body.type} ${String(what)}`
-    },
+    label: labelBy({
+      state: ({ state }) => ['state:', describe(state as S), '|'].flat(),
+      add: ({ element, by }) => [
+        'add',
+        element === undefined ? `${by} to the counter` : formatValue(element),
+      ],
+      subtract: ({ by }) => ['subtract', `${by} from the counter`],
+      remove: ({ element }) => ['remove', formatValue(element)],
+      holds: ({ value }) => `holds ${formatValue(value ?? null)}`,
+    }),
   } satisfies Partial<ProtocolDefinition>
 }

@@ -7,6 +7,7 @@ import { ownValue } from '../../base/ownValue.ts'
 import { defineProtocol } from '../../world/protocol.ts'
 import { BENIGN_FAULTS } from '../../world/tolerance.ts'
 import { listCell } from '../basics/pictureCells.ts'
+import { formatValue } from '../shared/labels.ts'
 import { spacedRequests } from '../shared/spacedRequests.ts'
 import { isLater } from './lastWriterWins.ts'
 import { type GossipRules, gossipRules, type ReplicatedType, replica, replicas } from './replica.ts'
@@ -85,7 +86,7 @@ export const tombstones = defineProtocol({
   cluster: ['a', 'b'],
   rules,
   roles: (rule) => ({ replica: replica(tableType(rule), rule) }),
-  ...replicas(liveRows, { collectMs: { default: 250, says: 'how often old tombstones are removed' } }),
+  ...replicas(describeRows, { collectMs: { default: 250, says: 'how often old tombstones are removed' } }),
   // Without FIFO delivery, an old state could arrive after the tombstone has been collected.
   wire: 'fifo',
   requests: {
@@ -112,3 +113,8 @@ export const tombstones = defineProtocol({
     },
   ],
 })
+
+function describeRows(rows: Parameters<typeof liveRows>[0]): string {
+  const all = Object.entries(rows).map(([element, { isDead }]) => (isDead ? `${element} deleted` : element))
+  return all.join(', ') || formatValue(null)
+}

@@ -2,12 +2,10 @@
  * A register on a primary and a backup, with a view service that replaces either one when it falls silent.
  * The faulty variants include the asynchronous and semi-synchronous modes of real databases.
  */
-
-import { EMPTY_TEXT } from '../../base/emptyText.ts'
-import type { Body } from '../../node/node.ts'
 import { defineProtocol } from '../../world/protocol.ts'
 import { BENIGN_FAULTS } from '../../world/tolerance.ts'
 import { answered, linearizableRegister } from '../shared/clients.ts'
+import { formatValue, labelBy } from '../shared/labels.ts'
 import { loadOf } from '../shared/load.ts'
 import { noLostWrite, recovers } from './failoverProperties.ts'
 import { primaryBackupPictures } from './replicaPicture.ts'
@@ -21,33 +19,27 @@ const rules: PrimaryBackupRules = { ...serverRules, ...viewRules }
 
 const requests = loadOf(12, (rng, i) => (rng.chance(0.5) ? { type: 'put', value: `v${i}` } : { type: 'get' }))
 
-function label(body: Body): string {
-  const view = body['view'] as View
-  switch (body.type) {
-    case 'put':
-      return `put ${String(body['value'])}`
-    case 'put_ok':
-      return 'ok'
-    case 'get_ok':
-      return String(body['value'] ?? EMPTY_TEXT)
-    case 'error':
-      return 'not primary'
-    case 'replicate': {
-      const entries = (body['log'] as readonly Entry[]).map(({ value }) => value ?? 'get')
-      return `view ${view.number} log [${entries.join(' ')}]`
-    }
-    case 'view':
-      return `view ${view.number}`
-    case 'formed':
-      return `view ${view.number}: primary ${view.primary}, backup ${view.backup}`
-    case 'promoted':
-      return 'now primary'
-    case 'serving':
-      return 'backup is ready'
-    default:
-      return body.type
-  }
-}
+const label = labelBy({
+  put_ok: ['put ok'],
+  replicate: ({ view, log }) => [
+    'replicate',
+    '|',
+    `view ${(view as View).number}`,
+    `log ${formatValue((log as readonly Entry[]).map(({ value }) => value ?? 'get'))}`,
+  ],
+  ack: ({ view, length }) => ['ack', '|', `view ${view}`, `log length ${length}`],
+  heartbeat: ({ view, synced }) => ['heartbeat', '|', `view ${view}`, `synced view ${synced}`],
+  view({ view }) {
+    const { number, primary, backup } = view as View
+    return [`view ${number}:`, `primary ${primary}`, `backup ${formatValue(backup)}`]
+  },
+  formed({ view }) {
+    const { number, primary, backup } = view as View
+    return `view ${number}: primary ${primary}, backup ${backup}`
+  },
+  promoted: 'now primary',
+  serving: 'backup is ready',
+})
 
 export const primaryBackup = defineProtocol({
   name: 'primary-backup',

@@ -12,6 +12,7 @@ import type { Parameter, ProtocolDefinition } from '../../world/model.ts'
 import { assignAlike, defineProtocol } from '../../world/protocol.ts'
 import { BENIGN_FAULTS } from '../../world/tolerance.ts'
 import { isLater, type Stamped } from '../convergence/lastWriterWins.ts'
+import { formatValue, labelBy } from '../shared/labels.ts'
 import { loadOf } from '../shared/load.ts'
 import { gossipProperties } from './gossipProperties.ts'
 import { twoKeys } from './gossipTolerances.ts'
@@ -238,7 +239,7 @@ const formatList = (list: readonly string[]) => list.join(' ') || EMPTY_TEXT
 function rowsText(rows: Rows): string {
   return Object.keys(rows)
     .sort()
-    .map((key) => (rows[key]!.value === null ? `†${key}` : `${key}=${rows[key]!.value}`))
+    .map((key) => (rows[key]!.value === null ? `${key} deleted` : `${key}=${rows[key]!.value}`))
     .join(' ')
 }
 
@@ -257,20 +258,20 @@ export function sites(params: { readonly [name: string]: Parameter }) {
         throw new RangeError(`stamps is "counter" or "clock", not "${String(given['stamps'])}"`)
       return assignAlike('site', names, { ...given, sites: names })
     },
-    label(body) {
-      if (body.type === 'holds') return `holds ${formatList(body['value'] as readonly string[])}`
-      if (body.type === 'digest') return `has ${formatList(Object.keys(body['versions'] as Versions).sort())}`
-      if (body.type === 'rows') {
-        const wants = body['wants'] as readonly string[]
-        return [rowsText(body['rows'] as Rows), ...(wants.length > 0 ? [`want ${formatList(wants)}`] : [])]
-          .filter((part) => part !== '')
-          .join(', ')
-      }
-      if (body.type === 'rumor') return rowsText(body['rows'] as Rows)
-      if (body.type === 'get_ok') return String(body['value'] ?? EMPTY_TEXT)
-      if (body.type === 'put') return `${body['key']}=${body['value']}`
-      return body.type === 'delete' ? `delete ${body['key']}` : body.type
-    },
+    label: labelBy({
+      get: ({ key }) => ['get', formatValue(key)],
+      delete: ({ key }) => ['delete', formatValue(key)],
+      digest: ({ versions }) => ['digest', `of ${formatList(Object.keys(versions as Versions).sort())}`],
+      rows({ rows, wants }) {
+        const [updates, wanted] = [rowsText(rows as Rows), (wants as readonly string[]).join(' ')]
+        return updates === '' && wanted !== ''
+          ? ['wants', wanted]
+          : ['update', updates || EMPTY_TEXT, wanted && `wants ${wanted}`]
+      },
+      rumor: ({ rows }) => ['rumor', rowsText(rows as Rows)],
+      known: ({ keys }) => ['already known:', formatValue(keys)],
+      holds: ({ value }) => `holds ${formatList(value as readonly string[])}`,
+    }),
     properties: [...gossipProperties(), updatesArrive],
   } satisfies Partial<ProtocolDefinition>
 }

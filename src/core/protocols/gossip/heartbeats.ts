@@ -8,6 +8,7 @@ import { type Context, defineNode } from '../../node/node.ts'
 import { assignAlike, defineProtocol } from '../../world/protocol.ts'
 import { BENIGN_FAULTS } from '../../world/tolerance.ts'
 import { listCell } from '../basics/pictureCells.ts'
+import { labelBy } from '../shared/labels.ts'
 import { stopsOne } from '../shared/load.ts'
 import { membershipProperties, UNRELIABLE } from './membershipProperties.ts'
 
@@ -130,6 +131,13 @@ function phiTimeoutMs(phi: number, gaps: readonly number[]): number {
   return Math.round(phi * Math.LN10 * mean)
 }
 
+export const membershipLabel = labelBy({
+  beat: ['heartbeat'],
+  stop: 'stop running',
+  lists: ({ member, status }) => `${member} is ${status}`,
+  begin: 'all are alive',
+})
+
 export const heartbeats = defineProtocol({
   name: 'heartbeats',
   source:
@@ -168,9 +176,3 @@ export const heartbeats = defineProtocol({
   load: stopsOne,
   label: membershipLabel,
 })
-
-/** Returns the diagram label for a failure detector's message or output. */
-export function membershipLabel(body: { readonly type: string; readonly [field: string]: unknown }): string {
-  if (body.type === 'lists') return `${String(body['member'])} is ${String(body['status'])}`
-  return body.type === 'begin' ? 'all are alive' : body.type
-}

@@ -11,8 +11,8 @@ import { assignAlike, defineProtocol } from '../../world/protocol.ts'
 import { BENIGN_FAULTS } from '../../world/tolerance.ts'
 import { listCell } from '../basics/pictureCells.ts'
 import { stopsOne } from '../shared/load.ts'
-import { membershipLabel } from './heartbeats.ts'
 import { membershipProperties, type Status, UNRELIABLE } from './membershipProperties.ts'
+import { swimLabel } from './swimLabels.ts'
 
 /** A membership update. Only the member itself may increment its incarnation number. */
 export type MemberUpdate = {
@@ -186,20 +186,28 @@ function member(rule: SwimRules) {
         listCell(
           Object.entries(members)
             .filter(([, { status }]) => status === wanted)
-            .map(([name, { incarnation }]) => (incarnation === 0 ? name : `${name}#${incarnation}`)),
+            .map(([name]) => name),
         )
+      const raised = Object.entries(members).filter(([, { incarnation }]) => incarnation > 0)
       return {
         status: pinged === null ? '' : `probing ${pinged}`,
-        values: { alive: listed('alive'), suspect: listed('suspect'), dead: listed('dead') },
+        values: {
+          alive: listed('alive'),
+          suspect: listed('suspect'),
+          dead: listed('dead'),
+          ...(raised.length > 0 && {
+            incarnations: listCell(raised.map(([name, { incarnation }]) => `${name}=${incarnation}`)),
+          }),
+        },
         details: {
           ...Object.fromEntries(
             Object.entries(members).map(([name, one]) => [
               `report ${name}`,
-              `${one.status} #${one.incarnation}`,
+              `${one.status}, incarnation ${one.incarnation}`,
             ]),
           ),
           // The report that this period's probe produces unless an ack arrives.
-          accusation: pinged === null ? '' : `suspect #${members[pinged]!.incarnation}`,
+          accusation: pinged === null ? '' : `suspect, incarnation ${members[pinged]!.incarnation}`,
         },
       }
     },
@@ -250,5 +258,5 @@ export const swim = defineProtocol({
   ],
   properties: membershipProperties,
   load: stopsOne,
-  label: (body) => (body.type === 'ask' ? `ask about ${String(body['member'])}` : membershipLabel(body)),
+  label: swimLabel,
 })

@@ -7,6 +7,7 @@ import { type Context, defineNode, type Message } from '../../node/node.ts'
 import { defineProtocol } from '../../world/protocol.ts'
 import { BENIGN_FAULTS } from '../../world/tolerance.ts'
 import { answered } from '../shared/clients.ts'
+import { labelBy } from '../shared/labels.ts'
 import { spacedRequests } from '../shared/spacedRequests.ts'
 import { idSegmentsPictures } from './idPicture.ts'
 import { globalOrder, localOrder, uniqueIds } from './idProperties.ts'
@@ -141,9 +142,11 @@ export const idSegments = defineProtocol({
     { faults: BENIGN_FAULTS, requests },
     { faults: BENIGN_FAULTS, params: { step: 2 }, requests },
   ],
-  label(body) {
-    if (body.type === 'segment') return `${String(body['first'])}..${String(body['last'])}`
-    return body.type === 'next_ok' ? `ID ${String(body['id'])}` : body.type
-  },
+  label: labelBy({
+    reserve: ['reserve segment'],
+    segment: ({ first, last }) => ['segment', `IDs ${first} to ${last}`],
+    next: ['next ID'],
+    next_ok: ({ id }) => [`ID ${id}`],
+  }),
   pictures: idSegmentsPictures,
 })

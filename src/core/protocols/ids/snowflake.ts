@@ -7,6 +7,7 @@ import { type Context, defineNode } from '../../node/node.ts'
 import { defineProtocol } from '../../world/protocol.ts'
 import { BENIGN_FAULTS } from '../../world/tolerance.ts'
 import { answered } from '../shared/clients.ts'
+import { labelBy } from '../shared/labels.ts'
 import { spacedRequests } from '../shared/spacedRequests.ts'
 import { snowflakePictures } from './idPicture.ts'
 import { globalOrder, localOrder, uniqueIds } from './idProperties.ts'
@@ -116,6 +117,9 @@ export const snowflake = defineProtocol({
     { faults: BENIGN_FAULTS, params: { perMs: 1, windowMs: 1 }, requests: requests(0) },
   ],
   tickMs: 10,
-  label: (body) => (body.type === 'next_ok' ? `ID ${String(body['id'])}` : body.type),
+  label: labelBy({
+    next: ['next ID'],
+    next_ok: ({ id }) => [`ID ${id}`],
+  }),
   pictures: snowflakePictures,
 })

@@ -111,8 +111,10 @@ const database = (rule: MvccRules) =>
     },
     picture(db, disk) {
       const commits = (disk.keys['commits'] ?? []) as readonly Commit[]
-      const versions = commits.flatMap(({ write }, i) => (write ? [`${rowsText([write])} @${i + 1}`] : []))
-      const snapshots = openIn(db).map(([client, { snapshot }]) => `${client} @${snapshot}`)
+      const versions = commits.flatMap(({ write }, i) =>
+        write ? [`${rowsText([write])} (commit ${i + 1})`] : [],
+      )
+      const snapshots = openIn(db).map(([client, { snapshot }]) => `${client} after commit ${snapshot}`)
       const ranges = [...db.finished, ...openIn(db).map(([, open]) => open)].flatMap(({ reads }) => reads)
       return {
         values: { versions: versions.join(', ') || null, snapshots: snapshots.join(', ') || null },

@@ -1,9 +1,10 @@
 /** The client of both databases, which runs transactions and retries those that are aborted. */
 
 import type { Json } from '../../base/canonical.ts'
-import { type Body, type Context, defineNode } from '../../node/node.ts'
+import { type Context, defineNode } from '../../node/node.ts'
 import type { Assignment } from '../../world/model.ts'
 import { doneLabel } from '../locks/lockProperties.ts'
+import { labelBy } from '../shared/labels.ts'
 import { decide, JOBS, type Program } from './jobs.ts'
 import { type Range, type Row, rangeText, rowsText } from './table.ts'
 
@@ -116,14 +117,17 @@ export function assignClients(
   }
 }
 
-/** Returns the timeline label of a message or output. */
-export function sqlLabel(body: Body): string {
-  const write = (body['write'] ?? null) as Row | null
-  if (body.type === 'select') return `select ${rangeText(body['range'] as unknown as Range)}`
-  if (body.type === 'rows') return rowsText(body['rows'] as Row[])
-  if (body.type === 'decided') return write === null ? 'no write' : `will write ${write.key}`
-  if (body.type === 'commit') return write === null ? 'commit' : `commit ${rowsText([write])}`
-  if (body.type === 'waits') return `${String(body['client'])} waits for ${String(body['for'])}`
-  if (body.type === 'rollback') return `${String(body['reason'])}: abort ${String(body['client'])}`
-  return body.type === 'worked' ? doneLabel(body) : body.type
-}
+export const sqlLabel = labelBy({
+  select: ({ range }) => ['SELECT', `key ${rangeText(range as unknown as Range)}`],
+  rows: ({ rows }) => [
+    'returns',
+    (rows as Row[]).length === 0 ? 'no rows' : `row ${rowsText(rows as Row[])}`,
+  ],
+  commit: ({ write }) => ['COMMIT', write !== null && `writing row ${rowsText([write as Row])}`],
+  committed: ['committed'],
+  aborted: ['aborted'],
+  decided: ({ write }) => (write === null ? 'no write' : `will write row ${(write as Row).key}`),
+  waits: (body) => `${body['client']} waits for ${body['for']}`,
+  rollback: ({ reason, client }) => `${reason}: abort ${client}`,
+  worked: doneLabel,
+})

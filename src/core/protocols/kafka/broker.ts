@@ -217,7 +217,7 @@ export function broker(rule: PartitionRules) {
       },
     },
     picture: ({ metadata: { leader, epoch }, log, highWatermark }, _disk, { self }) => ({
-      status: `${leader === self ? 'leader' : 'follower'} e${epoch}`,
+      status: `${leader === self ? 'leader' : 'follower'}, epoch ${epoch}`,
       leads: leader === self,
       term: epoch,
       details: { stored: log.map(({ sequence }) => `m${sequence}`).join(' ') },

@@ -7,6 +7,7 @@ import { property } from '../../world/property.ts'
 import { defineProtocol } from '../../world/protocol.ts'
 import { BENIGN_FAULTS } from '../../world/tolerance.ts'
 import { effectOnce } from '../shared/effectOnce.ts'
+import { labelBy } from '../shared/labels.ts'
 
 type Config = {
   readonly members: readonly string[]
@@ -175,10 +176,12 @@ export const kafkaGroup = defineProtocol({
     { faults: BENIGN_FAULTS, params: { records: 8 }, staysDown: { count: 1, among: ['c1', 'c2'] } },
   ],
   properties: [effectOnce, noSkippedRecord, progress],
-  label(body) {
-    if (body.type === 'effect') return `applied ${String(body['offset'])}`
-    if (body.type === 'applied') return 'ok'
-    if (body.type === 'assign') return `start at ${String(body['offset'])}`
-    return body['offset'] === undefined ? body.type : `${body.type} ${String(body['offset'])}`
-  },
+  label: labelBy({
+    apply: ({ offset }) => ['apply', `offset ${offset}`],
+    applied: ({ offset }) => ['applied', `offset ${offset}`],
+    commit: ({ offset }) => ['commit', `offset ${offset}`],
+    assign: ({ offset }) => ['assign partition from', `offset ${offset}`],
+    effect: ({ offset }) => `applied offset ${offset}`,
+    committed: ({ offset }) => `committed offset ${offset}`,
+  }),
 })

@@ -2,14 +2,14 @@
  * One Kafka partition with its producer and controller (Apache Kafka documentation, Design: Replication).
  * Failure detection is left out: an `elect` request tells the controller to replace the leader.
  */
-import type { Json } from '../../base/canonical.ts'
-import { type Body, type Context, defineNode } from '../../node/node.ts'
+import { type Context, defineNode } from '../../node/node.ts'
 import { defineProtocol } from '../../world/protocol.ts'
 import { BENIGN_FAULTS } from '../../world/tolerance.ts'
+import { formatValue, labelBy } from '../shared/labels.ts'
 import { broker } from './broker.ts'
+import { fetchLabel } from './kafkaLabels.ts'
 import {
   firstMetadata,
-  type LogRecord,
   type Metadata,
   type PartitionConfig,
   type PartitionRules,
@@ -105,35 +105,25 @@ const producer = defineNode<Producer, ToProducer, PartitionConfig>({
   picture: ({ unacked }) => ({ status: `${unacked.length} unacked` }),
 })
 
-function label(body: Body): string {
-  const list = (field: string) => body[field] as readonly Json[]
-  const named = (sequences: readonly Json[]) => sequences.map((one) => `m${String(one)}`).join(' ')
-  switch (body.type) {
-    case 'produce':
-      return `m${String(body['sequence'])}`
-    case 'ack':
-    case 'acked':
-      return `${body.type} m${String(body['sequence'])}`
-    case 'records':
-      return named((list('records') as readonly LogRecord[]).map(({ sequence }) => sequence))
-    case 'fetch':
-      return `fetch ${String(body['offset'])}`
-    case 'stored':
-      return `log [${named(list('sequences'))}]`
-    case 'committed':
-      return `HW ${list('sequences').length}`
-    case 'leads':
-      return `leads e${String(body['epoch'])}`
-    case 'elect':
-      return `elect ${String(body['broker'])}`
-    case 'alter':
-      return `ISR ${list('isr').join(' ')}?`
-    case 'metadata':
-      return `e${String(body['epoch'])} ISR ${list('isr').join(' ')}`
-    default:
-      return body.type
-  }
-}
+const label = labelBy(
+  {
+    produce: ({ sequence }) => ['Produce', `m${sequence}`],
+    ack: ({ sequence }) => ['ack', `m${sequence}`],
+    elect: ({ broker }) => ['elect', `${broker}`],
+    alter: ({ isr }) => ['AlterPartition', `ISR ${formatValue(isr)}`],
+    refresh: ['refresh metadata'],
+    metadata: ({ leader, epoch, isr }) => [
+      'metadata',
+      `leader ${leader}, epoch ${epoch}`,
+      `ISR ${formatValue(isr)}`,
+    ],
+    acked: ({ sequence }) => `acked m${sequence}`,
+    stored: ({ sequences }) => `log [${(sequences as number[]).map((one) => `m${one}`).join(' ')}]`,
+    committed: ({ sequences }) => `high watermark ${(sequences as number[]).length}`,
+    leads: ({ epoch }) => `leads epoch ${epoch}`,
+  },
+  fetchLabel,
+)
 
 export const kafkaPartition = defineProtocol({
   name: 'kafka-partition',

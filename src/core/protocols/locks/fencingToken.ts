@@ -7,6 +7,7 @@
 import { type Context, defineNode, type Message } from '../../node/node.ts'
 import { defineProtocol } from '../../world/protocol.ts'
 import { BENIGN_FAULTS } from '../../world/tolerance.ts'
+import { labelBy } from '../shared/labels.ts'
 import { acknowledgedIsWritten } from './countedOnce.ts'
 import { fencedStorage, storageRules } from './fencedStorage.ts'
 import { leaseParams } from './leaseCluster.ts'
@@ -14,6 +15,7 @@ import { safeLeaseMs } from './leaseDuration.ts'
 import { type LockRules, lockRules } from './leaseLock.ts'
 import { leaseLockPictures } from './leasePicture.ts'
 import { fencedMonotonic, holdersProgress, singleGrant } from './leaseProperties.ts'
+import { fencingLabel } from './lockLabels.ts'
 import { numberedLock } from './numberedLock.ts'
 
 /** The rules that the faulty variants in `leaseVariants.ts` replace. */
@@ -196,13 +198,13 @@ export const fencingToken = defineProtocol({
     },
   ],
   properties: [fencedMonotonic, singleGrant, holdersProgress, acknowledgedIsWritten],
-  label(body) {
-    if (body.type === 'write') return `write ${String(body['value'])}, token ${String(body['token'])}`
-    if (body.type === 'grant') return `grant ${String(body['token'])}`
-    if (body.type === 'granted') return `lease ${String(body['number'])} to ${String(body['to'])}`
-    if (body.type === 'ended') return `lease ${String(body['number'])} ended`
-    if (body.type === 'fenced') return `refused token ${String(body['token'])}`
-    return body.type === 'wrote' ? `wrote under lease ${String(body['number'])}` : body.type
-  },
+  label: labelBy(
+    {
+      granted: ({ number, to }) => `lease ${number} to ${to}`,
+      ended: ({ number }) => `lease ${number} ended`,
+      wrote: ({ number }) => `wrote under lease ${number}`,
+    },
+    fencingLabel,
+  ),
   pictures: leaseLockPictures,
 })

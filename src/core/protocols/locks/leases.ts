@@ -10,6 +10,7 @@ import { defineProtocol } from '../../world/protocol.ts'
 import { BENIGN_FAULTS } from '../../world/tolerance.ts'
 import { listCell } from '../basics/pictureCells.ts'
 import { linearizableRegister } from '../shared/clients.ts'
+import { labelBy, valuePart } from '../shared/labels.ts'
 import {
   type HolderConfig,
   leaseCluster,
@@ -384,12 +385,17 @@ export const leases = defineProtocol({
   // A Byzantine holder forges an approval for another holder's first lease.
   lies: (_said, { config }) =>
     ((config['others'] ?? []) as readonly string[]).map((other) => ({ type: 'approve', id: `${other} 1.1` })),
-  label(body) {
-    if (body.type === 'get_ok') return body['value'] === null ? EMPTY_TEXT : String(body['value'])
-    if (body.type === 'grant') return body['value'] === null ? 'grant' : `grant ${String(body['value'])}`
-    return body.type === 'wrote' || body.type === 'read'
-      ? `${body.type} version ${String(body['version'])}`
-      : body.type
-  },
+  label: labelBy({
+    fetch: ['fetch'],
+    recall: ['recall lease'],
+    approve: ['approve write'],
+    grant: ({ value, version }) => [
+      'lease granted',
+      value !== null && `on ${valuePart(value)}`,
+      value !== null && `version ${version}`,
+    ],
+    wrote: ({ version }) => `wrote version ${version}`,
+    read: ({ version }) => `read version ${version}`,
+  }),
   pictures: leasesPictures,
 })

@@ -7,11 +7,13 @@
 import { type Context, defineNode } from '../../node/node.ts'
 import { defineProtocol } from '../../world/protocol.ts'
 import { BENIGN_FAULTS } from '../../world/tolerance.ts'
+import { labelBy } from '../shared/labels.ts'
 import { countedOnce } from './countedOnce.ts'
 import { fencedStorage, type StorageRules, storageRules } from './fencedStorage.ts'
 import { type LockRules, lockRules } from './leaseLock.ts'
 import { leaseLockPictures } from './leasePicture.ts'
 import { fencedMonotonic, singleGrant } from './leaseProperties.ts'
+import { fencingLabel } from './lockLabels.ts'
 import { doneLabel, noLostUpdate, workersProgress } from './lockProperties.ts'
 import { numberedLock } from './numberedLock.ts'
 
@@ -188,18 +190,14 @@ export const lockStore = defineProtocol({
     countedOnce('store'),
     { ...singleGrant, quiet: true },
   ],
-  label(body) {
-    const token = String(body['token'] ?? body['number'] ?? '')
-    if (body.type === 'acquire') return 'lock'
-    if (body.type === 'grant') return `lock ${token}`
-    if (body.type === 'granted') return `lock ${token} to ${String(body['to'])}`
-    if (body.type === 'ended') return `lock ${token} ended`
-    if (body.type === 'read') return `read, token ${token}`
-    if (body.type === 'value') return String(body['value'] ?? 0)
-    if (body.type === 'write') return `write ${String(body['value'])}, token ${token}`
-    if (body.type === 'wrote') return `wrote ${String(body['value'])}`
-    if (body.type === 'fenced') return `refused token ${token}`
-    return body.type === 'worked' ? doneLabel(body) : body.type
-  },
+  label: labelBy(
+    {
+      granted: ({ number, to }) => `lock ${number} to ${to}`,
+      ended: ({ number }) => `lock ${number} ended`,
+      wrote: ({ value }) => `wrote value ${value}`,
+      worked: doneLabel,
+    },
+    fencingLabel,
+  ),
   pictures: leaseLockPictures,
 })

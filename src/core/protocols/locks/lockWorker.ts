@@ -1,8 +1,9 @@
 /**
  * A worker that requests a lock from several servers, and acquires the lock if a quorum grants it in time.
  */
-import { type Body, type Context, defineNode } from '../../node/node.ts'
+import { type Context, defineNode } from '../../node/node.ts'
 import { listCell } from '../basics/pictureCells.ts'
+import { labelBy } from '../shared/labels.ts'
 import { safeLeaseMs } from './leaseDuration.ts'
 import { doneLabel } from './lockProperties.ts'
 
@@ -148,8 +149,13 @@ function scheduleRetry(ctx: Context<Config>): void {
   ctx.arm('attempt', [retryMs, 2 * retryMs])
 }
 
-/** Returns the diagram label for a lock message or output. */
-export function lockLabel(body: Body): string {
-  if (body.type === 'holds') return `holds until ${Math.round(Number(body['untilMs']) * 1000) / 1000} ms`
-  return body.type === 'worked' ? doneLabel(body) : body.type
-}
+export const lockLabel = labelBy({
+  set: ['SET NX'],
+  del: ['DEL'],
+  yes: ['granted'],
+  no: ['refused:', 'key exists'],
+  copy: ({ worker }) => ['replicate lock', worker !== null && `of ${worker}`],
+  copied: ['replicated'],
+  holds: ({ untilMs }) => `holds until ${Math.round(Number(untilMs) * 1000) / 1000} ms`,
+  worked: doneLabel,
+})

@@ -92,7 +92,7 @@ function end(state: Database, app: string, ctx: Context<DatabaseConfig>): void {
 
 /** Returns one picture cell per row, with its value and version. */
 export function rowCells(rows: Rows): NonNullable<NodePicture['values']> {
-  return mapCells(Object.entries(rows), ({ value, version }) => `${value} (v${version})`)
+  return mapCells(Object.entries(rows), ({ value, version }) => `${value} (version ${version})`)
 }
 
 export const rowDatabase = defineNode<Database, Lock | Read | Commit, DatabaseConfig>({

@@ -6,6 +6,7 @@
 
 import { defineProtocol } from '../../world/protocol.ts'
 import { BENIGN_FAULTS } from '../../world/tolerance.ts'
+import { labelBy } from '../shared/labels.ts'
 import { countedOnce } from './countedOnce.ts'
 import { rowLocksPictures } from './leasePicture.ts'
 import { doneLabel, noLostUpdate, noWriteSkew, workersProgress } from './lockProperties.ts'
@@ -91,16 +92,20 @@ export const rowLocks = defineProtocol({
     ]),
   ],
   properties: [noLostUpdate, noWriteSkew, workersProgress, countedOnce('database')],
-  label(body) {
-    if (body.type === 'lock' || body.type === 'read') return `${body.type} ${String(body['row'])}`
-    if (body.type === 'row' || body.type === 'copy')
-      return `${String(body['row'])} = ${String(body['value'])}`
-    if (body.type === 'wrote') return `${String(body['row'])} = ${String(body['value'])}`
-    if (body.type === 'waits') return `${String(body['app'])} waits for ${String(body['for'])}`
-    if (body.type === 'worked') return doneLabel(body)
-    if (body.type !== 'commit') return body.type
-    const write = body['write'] as { row: string; value: number } | null
-    return write === null ? 'commit' : `${write.row} = ${write.value}`
-  },
+  label: labelBy({
+    lock: ({ row }) => ['SELECT', `${row} FOR UPDATE`],
+    read: ({ row }) => ['SELECT', `${row}`],
+    row: ({ row, value, version }) => ['returns', `${row}=${value}`, `version ${version}`],
+    copy: ({ row, value }) => ['replicate', `${row}=${value}`],
+    commit({ write }) {
+      const { row, value } = (write ?? {}) as { row?: string; value?: number }
+      return ['COMMIT', row !== undefined && `${row}=${value}`]
+    },
+    committed: ['committed'],
+    aborted: ['aborted'],
+    wrote: ({ row, value }) => `wrote ${row}=${value}`,
+    waits: (body) => `${body['app']} waits for ${body['for']}`,
+    worked: doneLabel,
+  }),
   pictures: rowLocksPictures,
 })

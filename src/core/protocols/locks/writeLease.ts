@@ -9,6 +9,7 @@ import { type Context, defineNode, type Message } from '../../node/node.ts'
 import { defineProtocol } from '../../world/protocol.ts'
 import { BENIGN_FAULTS } from '../../world/tolerance.ts'
 import { linearizableRegister } from '../shared/clients.ts'
+import { labelBy, valuePart } from '../shared/labels.ts'
 import {
   type HolderConfig,
   leaseCluster,
@@ -310,12 +311,14 @@ export const writeLease = defineProtocol({
     },
   ],
   properties: [fencedMonotonic, linearizableRegister, singleGrant, holdersProgress],
-  label(body) {
-    if (body.type === 'get_ok') return body['value'] === null ? EMPTY_TEXT : String(body['value'])
-    if (body.type === 'write') return `write ${String(body['value'])}`
-    if (body.type === 'granted') return `lease ${String(body['number'])} to ${String(body['to'])}`
-    if (body.type === 'ended') return `lease ${String(body['number'])} ended`
-    return body.type === 'wrote' ? `wrote under lease ${String(body['number'])}` : body.type
-  },
+  label: labelBy({
+    acquire: ['acquire'],
+    grant: ({ number, value }) => ['granted', `lease ${number}`, value !== null && `on ${valuePart(value)}`],
+    write: ({ value, number }) => ['write', valuePart(value), `lease ${number}`],
+    written: ({ value, number }) => ['write ok', `for ${valuePart(value)}`, `lease ${number}`],
+    granted: ({ number, to }) => `lease ${number} to ${to}`,
+    ended: ({ number }) => `lease ${number} ended`,
+    wrote: ({ number }) => `wrote under lease ${number}`,
+  }),
   pictures: leaseLockPictures,
 })

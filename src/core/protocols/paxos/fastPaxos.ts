@@ -12,6 +12,7 @@ import { backoffMs } from './backoff.ts'
 import { fastPaxosPictures } from './ballotPicture.ts'
 import { conflictFallsBack, firstBallotDecides } from './fastPaxosProperties.ts'
 import { DEFAULT_BALLOTS, type Acceptor as PaxosAcceptor, type ProposerConfig, type Vote } from './paxos.ts'
+import { paxosLabel } from './paxosLabels.ts'
 import { acceptorPicture, proposerPicture } from './paxosPicture.ts'
 
 /** The counts needed to interpret the votes that acceptors report for a fast ballot. */
@@ -341,13 +342,6 @@ export const fastPaxos = defineProtocol({
       staysDown: { count: 2 },
     },
   ],
-  label(body) {
-    const { type, ballot, value } = body
-    if (type === 'promise' && body['vval'] !== null)
-      return `promise ${String(body['vval'])}@${String(body['vballot'])}`
-    if (type === 'accepted') return `vote ${String(value)}@${String(ballot)}`
-    if (type === 'propose' || type === 'decide') return `${type} ${String(value)}`
-    return value === undefined ? `${type} ${String(ballot)}` : `${type} ${String(ballot)} ${String(value)}`
-  },
+  label: paxosLabel,
   pictures: fastPaxosPictures,
 })

@@ -16,6 +16,7 @@ import type { Millis } from '../shared/millis.ts'
 import { multiPaxosPictures } from './ballotPicture.ts'
 import { acknowledgedInLog, NO_OP, oneRoundTrip, onlySubmitted, sameOrder } from './multiPaxosProperties.ts'
 import { DEFAULT_BALLOTS, type PaxosRules, paxosRules } from './paxos.ts'
+import { multiPaxosLabel } from './paxosLabels.ts'
 
 /** The Paxos rules that carry over to a log, plus the rules specific to Multi-Paxos. */
 type MultiPaxosRules = Pick<PaxosRules, 'quorum' | 'ballot' | 'mayPromise' | 'mayAccept' | 'chooseValue'> & {
@@ -325,7 +326,7 @@ function server(rule: MultiPaxosRules) {
       }
     },
     picture: ({ role, promised, votes, chosen }) => ({
-      status: promised < 0 ? role : `${role} B${promised}`,
+      status: promised < 0 ? role : `${role}, ballot ${promised}`,
       leads: role === 'leader',
       ...(promised >= 0 && { term: promised }),
       log: Array.from({ length: lastOf([...votes.keys(), ...chosen.keys()]) }, (_, i) => {
@@ -391,39 +392,6 @@ export const multiPaxos = defineProtocol({
     },
   ],
   load: loadOf(12, (_rng, i) => ({ type: 'submit', command: `x${i}` })),
-  label: labelOf,
+  label: multiPaxosLabel,
   pictures: multiPaxosPictures,
 })
-
-/** Labels a message or an output in a diagram. */
-function labelOf(body: { readonly type: string; readonly [field: string]: unknown }): string {
-  const { type } = body
-  const [ballot, slot, value] = [body['ballot'], body['slot'], body['value']].map(String)
-  switch (type) {
-    case 'promise': {
-      const votes = body['votes'] as readonly SlotVote[]
-      const voteTexts = votes.map((vote) => `${vote.slot}=${vote.vval}@${vote.vballot}`)
-      return `promise ${voteTexts.join(' ') || ballot}`
-    }
-    case 'accept':
-      return `accept ${ballot} ${slot}=${value}`
-    case 'accepted':
-      return `accepted ${ballot} ${slot}`
-    case 'chosen':
-      return `chosen ${slot}=${value}`
-    case 'apply':
-      return `apply ${String(body['index'])}: ${String(body['command'])}`
-    case 'submit':
-      return `submit ${String(body['command'])}`
-    case 'submit_ok':
-      return `ok, at ${String(body['index'])}`
-    case 'elected':
-      return `leads ballot ${ballot}`
-    case 'error':
-      return String(body['text'])
-    case 'ask':
-      return `ask from ${String(body['from'])}`
-    default:
-      return `${type} ${ballot}`
-  }
-}

@@ -13,6 +13,7 @@ import { consensus, termination } from '../shared/consensus.ts'
 import type { Millis } from '../shared/millis.ts'
 import { backoffMs } from './backoff.ts'
 import { paxosPictures } from './ballotPicture.ts'
+import { paxosLabel } from './paxosLabels.ts'
 import { acceptorPicture, proposerPicture } from './paxosPicture.ts'
 import { replyIsChosen } from './paxosProperties.ts'
 import { duellingProposers, halfAcceptedValue } from './paxosSituations.ts'
@@ -358,17 +359,6 @@ export const paxos = defineProtocol({
     },
   ],
   situations: [duellingProposers, halfAcceptedValue],
-  label(body) {
-    const { type, ballot } = body
-    if (type === 'promise')
-      return body['vval'] === null
-        ? `promise ${ballot}`
-        : `promise ${String(body['vval'])}@${String(body['vballot'])}`
-    if (type === 'decide' || type === 'propose' || type === 'propose_ok')
-      return `${type} ${String(body['value'])}`
-    return ballot === undefined
-      ? type
-      : `${type} ${String(ballot)}${'value' in body ? ` ${String(body['value'])}` : ''}`
-  },
+  label: paxosLabel,
   pictures: paxosPictures,
 })

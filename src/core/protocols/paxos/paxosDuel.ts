@@ -7,6 +7,7 @@ import { EMPTY_TEXT } from '../../base/emptyText.ts'
 import { type Context, defineNode } from '../../node/node.ts'
 import { defineProtocol } from '../../world/protocol.ts'
 import { agreement, termination } from '../shared/consensus.ts'
+import { paxosLabel } from './paxosLabels.ts'
 
 /** The rules of the protocol. See `paxosVariants.ts` for the faulty variant. */
 interface PaxosDuelRules {
@@ -178,6 +179,5 @@ export const paxosDuel = defineProtocol({
     { faults: ['pause', 'drift', 'delay'], except: { Termination: 'two proposers can duel forever' } },
     { faults: ['pause', 'drift', 'delay'], names: ['p1', 'a1', 'a2', 'a3'] },
   ],
-  label: (body) =>
-    body.type === 'decide' ? `decide ${String(body['value'])}` : `${body.type} ${String(body['ballot'])}`,
+  label: paxosLabel,
 })

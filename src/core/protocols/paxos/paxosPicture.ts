@@ -7,9 +7,8 @@ interface Vote {
   readonly vval: string | null
 }
 
-/** Formats a vote as `value@ballot`, as the diagrams do. */
 export function voteCell({ vballot, vval }: Vote): string | null {
-  return vval === null ? null : `${vval}@${vballot}`
+  return vval === null ? null : `${vval} in ballot ${vballot}`
 }
 
 export const ballotCell = (ballot: number): number | null => (ballot < 0 ? null : ballot)

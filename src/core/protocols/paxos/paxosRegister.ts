@@ -7,8 +7,10 @@ import { type Context, defineNode, type OperationId } from '../../node/node.ts'
 import { defineProtocol } from '../../world/protocol.ts'
 import { allFaultsExcept } from '../../world/tolerance.ts'
 import { answered, linearizableRegister } from '../shared/clients.ts'
+import { labelBy } from '../shared/labels.ts'
 import { paxosRegisterPictures } from './ballotPicture.ts'
 import { type PaxosRules, paxosRules } from './paxos.ts'
+import { paxosLabel } from './paxosLabels.ts'
 import { ballotCell, voteCell } from './paxosPicture.ts'
 
 /** A proposed value and the client request that it came from. */
@@ -179,10 +181,19 @@ export const paxosRegister = defineProtocol({
     },
   ],
   refusals: 'stay',
-  label(body) {
-    const proposal = body['proposal'] as Proposal | undefined
-    const ballot = body['ballot'] === undefined ? '' : ` ${String(body['ballot'])}`
-    return `${body.type}${ballot}${proposal === undefined ? '' : ` ${proposal.value}`}`
-  },
+  label: labelBy(
+    {
+      promise({ ballot, last }) {
+        const vote = last as { ballot: number; proposal: Proposal } | null
+        return paxosLabel({
+          type: 'promise',
+          ballot: ballot!,
+          vval: vote?.proposal.value ?? null,
+          vballot: vote?.ballot ?? null,
+        })
+      },
+    },
+    paxosLabel,
+  ),
   pictures: paxosRegisterPictures,
 })

@@ -149,9 +149,5 @@ export const raftAtScale = defineProtocol({
       says: 'the delay before committed entries are applied; 0 applies them immediately',
     },
   },
-  label(body) {
-    if (body.type === 'InstallSnapshot') return `snapshot up to ${String(body['index'])}`
-    if (body.type === 'restore') return `load snapshot ${String(body['index'])}`
-    return raftKeyValue.label?.(body) ?? body.type
-  },
+  label: raftKeyValue.label!,
 })

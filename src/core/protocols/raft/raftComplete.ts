@@ -8,7 +8,7 @@ import { type AnyNode, type Context, defineNode } from '../../node/node.ts'
 import { defineProtocol, rulesOf } from '../../world/protocol.ts'
 import { readsAnswered } from '../shared/clients.ts'
 import type { ElectionMessage } from './raftElectionState.ts'
-import { forwarding, forwardLabel } from './raftForwarding.ts'
+import { forwarding } from './raftForwarding.ts'
 import {
   clientCommand,
   emptyMap,
@@ -21,6 +21,7 @@ import {
   type RequestMessage,
   raftKeyValue,
 } from './raftKeyValue.ts'
+import { withForwarding } from './raftLabels.ts'
 import {
   changingMembers,
   entryText,
@@ -41,7 +42,6 @@ import {
   type ReadMessage,
   type ReadState,
   raftReadRules,
-  raftReads,
   readPart,
 } from './raftReads.ts'
 import { type Replication, type ReplicationMessage, replication } from './raftReplication.ts'
@@ -160,19 +160,5 @@ export const raftComplete = defineProtocol({
     allFaults({ snapshotEvery: 1, members: 4, ...STABLE_LEADER }),
     allFaults({ snapshotEvery: 2, checkQuorum: true }, TRANSFERS_WITH_ONE_DOWN),
   ],
-  label(body) {
-    switch (body.type) {
-      case 'InstallSnapshot':
-        return `snapshot up to ${String(body['index'])}`
-      case 'restore':
-        return `load snapshot ${String(body['index'])}`
-      case 'Forward':
-        return forwardLabel(body)
-      case 'ReadIndex':
-      case 'ReadIndexResult':
-        return raftReads.label!(body)
-      default:
-        return raftMembers.label!(body)
-    }
-  },
+  label: withForwarding(raftMembers.label!),
 })

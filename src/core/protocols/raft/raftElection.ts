@@ -15,6 +15,7 @@ import type {
   LastEntry,
   Received,
 } from './raftElectionState.ts'
+import { raftLabel } from './raftLabels.ts'
 import { raftPictures } from './raftPicture.ts'
 import { type PreVoteRules, preVote, preVoteRules } from './raftPreVote.ts'
 import { leaderElected } from './raftProgress.ts'
@@ -316,19 +317,12 @@ export function electionView({ role, currentTerm, votedFor, votes, leader }: Ele
 
 export function electionPicture({ role, currentTerm, votedFor }: ElectionState): NodePicture {
   return {
-    status: `${role} T${currentTerm}`,
+    status: `${role}, term ${currentTerm}`,
     leads: role === 'leader',
     term: currentTerm,
     values: { 'voted for': votedFor },
   }
 }
 
-/** Labels a message or an output in a diagram. */
-export function raftLabel(body: { readonly type: string; readonly [field: string]: unknown }): string {
-  const { type, term } = body
-  if (type === 'RequestVoteResult') return `${body['voteGranted'] === true ? 'vote' : 'no vote'} T${term}`
-  if (type === 'PreVoteResult') return `${body['voteGranted'] === true ? 'would vote' : 'would not'} T${term}`
-  if (type === 'elected') return `leader of T${term}`
-  if (type === 'resigned') return `resigns T${term}`
-  return typeof term === 'number' ? `${type} T${term}` : type
-}
+/** A learner's edited copy of another protocol may import this. */
+export { raftLabel }

@@ -6,6 +6,7 @@
 import { type Context, defineNode } from '../../node/node.ts'
 import { assignAlike, defineProtocol } from '../../world/protocol.ts'
 import { allFaultsExcept } from '../../world/tolerance.ts'
+import { labelBy } from '../shared/labels.ts'
 import type { Millis } from '../shared/millis.ts'
 import {
   election,
@@ -14,10 +15,10 @@ import {
   heartbeat,
   type RaftElectionRules,
   raftElectionRules,
-  raftLabel,
   raftParams,
 } from './raftElection.ts'
 import type { ElectionConfig, ElectionMessage, ElectionState } from './raftElectionState.ts'
+import { raftLabel } from './raftLabels.ts'
 import { raftPictures } from './raftPicture.ts'
 import { deposedLearns, electionEnds, electionSafety, steadyLeader } from './raftProperties.ts'
 import { allFaults, STABLE_LEADER } from './raftTolerances.ts'
@@ -130,7 +131,7 @@ function server(rule: RaftElectionRules) {
     view: electionView,
     picture: (state) => ({
       ...electionPicture(state),
-      ...(state.fallen && { status: `failed T${state.currentTerm}`, leads: false }),
+      ...(state.fallen && { status: `failed, term ${state.currentTerm}`, leads: false }),
     }),
   })
 }
@@ -177,6 +178,6 @@ export const raftElectionWatched = defineProtocol({
       },
     },
   ],
-  label: (body) => (body.type === 'stands' || body.type === 'deposed' ? '' : raftLabel(body)),
+  label: labelBy({ stands: '', deposed: '' }, raftLabel),
   pictures: raftPictures,
 })

@@ -21,14 +21,14 @@ export function sameEntry(a: Entry, b: Entry | undefined): boolean {
   )
 }
 
-/** Formats a log on one line, as in `T1: a b | T2: c`. The bar follows the last committed entry. */
+/** Formats a log on one line, as in `term 1: a b | term 2: c`. The bar follows the last committed entry. */
 export function logLine(
   log: readonly Entry[],
   commitIndex: number,
   commandText: (command: Json) => string,
 ): string {
   const words = log.flatMap(({ term, command }, i) => [
-    ...(i === 0 || log[i - 1]!.term !== term ? [`T${term}:`] : []),
+    ...(i === 0 || log[i - 1]!.term !== term ? [`term ${term}:`] : []),
     commandText(command),
     ...(i + 1 === commitIndex ? ['|'] : []),
   ])

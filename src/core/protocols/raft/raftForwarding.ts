@@ -7,6 +7,7 @@ import type { AnyNode, Body, Context, OperationId } from '../../node/node.ts'
 import { defineProtocol, rulesOf } from '../../world/protocol.ts'
 import type { ElectionState } from './raftElectionState.ts'
 import { keyValueServer, raftKeyValue } from './raftKeyValue.ts'
+import { withForwarding } from './raftLabels.ts'
 import { allFaults, despiteMinority, hastyElections, STABLE_LEADER, WRITE_PROBE } from './raftTolerances.ts'
 
 interface Received<B = Body> {
@@ -45,6 +46,8 @@ export function forwarding(server: AnyNode, requests: readonly string[]): AnyNod
   return { ...server, on: { ...handlers, ...forwarded, Forward: receiveForward } }
 }
 
+export const forwardLabel = withForwarding(raftKeyValue.label!)
+
 export const raftForwarding = defineProtocol({
   ...raftKeyValue,
   name: 'raft-key-value',
@@ -57,8 +60,3 @@ export const raftForwarding = defineProtocol({
   roles: (rule) => ({ server: forwarding(keyValueServer(rule), Object.keys(raftKeyValue.requests ?? {})) }),
   label: forwardLabel,
 })
-
-export function forwardLabel(body: Body): string {
-  if (body.type !== 'Forward') return raftKeyValue.label?.(body) ?? body.type
-  return `for ${String(body['client'])}: ${raftKeyValue.label?.(body['request'] as Body) ?? ''}`
-}

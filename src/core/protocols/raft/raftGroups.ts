@@ -8,8 +8,10 @@ import { property } from '../../world/property.ts'
 import { assignAlike, defineProtocol } from '../../world/protocol.ts'
 import { listCell, mapCells } from '../basics/pictureCells.ts'
 import { answered } from '../shared/clients.ts'
-import { raftElectionRules, raftLabel, raftParams } from './raftElection.ts'
+import { labelBy } from '../shared/labels.ts'
+import { raftElectionRules, raftParams } from './raftElection.ts'
 import type { ElectionConfig } from './raftElectionState.ts'
+import { raftLabel } from './raftLabels.ts'
 import { raftLogRules } from './raftLogRules.ts'
 import { type LogState, type Machine, replication } from './raftReplication.ts'
 import { allFaults, despiteMinority } from './raftTolerances.ts'
@@ -285,20 +287,22 @@ export const raftGroups = defineProtocol({
     ],
     { type: 'transfer', from: 'a', to: 'b', amount: 1 },
   ),
-  label(body) {
-    const { type } = body
-    if (type === 'transfer')
-      return `${String(body['from'])} to ${String(body['to'])}: ${String(body['amount'])}`
-    if (type === 'total_ok') return `total ${String(body['total'])}`
-    if (type === 'elected') return `leads group ${String(body['group'])}`
-    if (type === 'append' || type === 'commit' || type === 'apply')
-      return `group ${String(body['group'])}: ${type} ${String(body['index'])}`
-    if (type !== 'Bundle') return raftLabel(body)
-    const messages = body['messages'] as Bundle['messages']
-    if (messages.length === 1 && messages[0]!.body.type === 'book')
-      return `credit from group ${messages[0]!.group}`
-    return messages.length === 1
-      ? `${raftLabel(messages[0]!.body)} of ${messages[0]!.group}`
-      : `${messages.length} messages`
-  },
+  label: labelBy(
+    {
+      transfer: ({ amount, from, to }) => ['transfer', `$${amount} from ${from} to ${to}`],
+      total_ok: ({ total }) => ['returns', `total $${total}`],
+      Bundle({ messages }) {
+        const [first, ...others] = messages as Bundle['messages']
+        if (others.length > 0) return ['bundle', `of ${others.length + 1} messages`]
+        if (first!.body.type === 'book') return ['credit', `for group ${first!.group}`]
+        const [name, ...parts] = raftLabel(first!.body)
+        return [name, `group ${first!.group}`, ...parts]
+      },
+      elected: ({ group }) => `leads group ${group}`,
+      append: ({ group, index }) => `group ${group}: append index ${index}`,
+      commit: ({ group, index }) => `group ${group}: commit index ${index}`,
+      apply: ({ group, index }) => `group ${group}: apply index ${index}`,
+    },
+    raftLabel,
+  ),
 })

@@ -13,6 +13,7 @@ import { linearizableMap } from '../shared/clients.ts'
 import { loadOf } from '../shared/load.ts'
 import { raftParams } from './raftElection.ts'
 import type { ElectionConfig, ElectionMessage } from './raftElectionState.ts'
+import { labelRaft } from './raftLabels.ts'
 import { logLabel, logPicture, logView } from './raftLog.ts'
 import { type RaftLogRules, raftLogRules } from './raftLogRules.ts'
 import { raftPictures, withEntries } from './raftPicture.ts'
@@ -209,16 +210,9 @@ export const raftKeyValue = defineProtocol({
   tolerates: despiteMinority(raftTolerances(['Progress']), WRITE_PROBE),
   situations: logSituations,
   load: loadOf(16, randomRequest),
-  label: (body) => keyValueLabel(body, commandText),
+  label: labelRaft(commandText),
   pictures: withEntries(raftPictures, commandText),
 })
-
-/** Labels a message or an output in a diagram. `textOf` formats a command. */
-export function keyValueLabel(body: Body, textOf: (command: Json) => string): string {
-  if (requestTypes.includes(body.type)) return requestText(body as Request)
-  if (body.type === 'read_ok') return JSON.stringify(body['value'])
-  return logLabel(body, textOf)
-}
 
 /** Returns the fields that diagrams show for a server. `textOf` formats a command. */
 export function keyValueView(state: KeyValueState, textOf: (command: Json) => string): StateView {
@@ -250,8 +244,6 @@ function randomRequest(rng: RandomStream, i: number): Request {
   ])
 }
 
-const requestTypes = ['read', 'write', 'cas']
-
 export function commandText(command: Json): string {
   return typeof command === 'string' ? command : requestText((command as Command).request)
 }
@@ -260,10 +252,13 @@ function requestText(request: Request): string {
   const json = JSON.stringify
   switch (request.type) {
     case 'read':
-      return `${request.key}?`
+      return `read ${request.key}`
     case 'write':
       return `${request.key}=${json(request.value)}`
     case 'cas':
       return `${request.key}=${json(request.to)} if ${json(request.from)}`
   }
 }
+
+/** A learner's edited copy of another protocol may import this. */
+export const keyValueLabel = logLabel

@@ -1,13 +1,15 @@
 /** Raft with a replicated log of opaque commands (Ongaro & Ousterhout 2014, sections 5.2 to 5.4). */
 
 import { canonicalText, type Json } from '../../base/canonical.ts'
+import type { Label } from '../../base/label.ts'
 import { type Body, defineNode } from '../../node/node.ts'
 import type { NodePicture } from '../../node/picture.ts'
 import { assignAlike, defineProtocol } from '../../world/protocol.ts'
 import { loadOf } from '../shared/load.ts'
-import { electionView, raftLabel, raftParams } from './raftElection.ts'
+import { electionView, raftParams } from './raftElection.ts'
 import type { ElectionConfig, ElectionMessage } from './raftElectionState.ts'
-import { type Entry, logLine } from './raftEntries.ts'
+import { logLine } from './raftEntries.ts'
+import { labelRaft } from './raftLabels.ts'
 import { appliedAsSubmitted } from './raftLogProperties.ts'
 import { type RaftLogRules, raftLogRules } from './raftLogRules.ts'
 import { raftPictures, withEntries } from './raftPicture.ts'
@@ -51,34 +53,12 @@ export const raftLog = defineProtocol({
   tolerates: despiteMinority(raftTolerances(['Progress']), { type: 'submit', command: 'probe' }),
   situations: logSituations,
   load: loadOf(12, (_rng, i) => ({ type: 'submit', command: `x${i}` })),
-  label: (body) => logLabel(body, commandText),
+  label: labelRaft(commandText),
   pictures: withEntries(raftPictures, commandText),
 })
 
 function commandText(command: Json): string {
   return typeof command === 'string' ? command : canonicalText(command)
-}
-
-/** Labels a message or an output in a diagram. `textOf` formats a command. */
-export function logLabel(body: Body, textOf: (command: Json) => string): string {
-  const { type } = body
-  const command = () => textOf(body['command'] ?? null)
-  if (type === 'append' || type === 'apply') return `${type} ${String(body['index'])}: ${command()}`
-  if (type === 'commit') return `commit ${String(body['index'])}`
-  if (type === 'truncate') return `truncate from ${String(body['index'])}`
-  if (type === 'submit') return `submit ${command()}`
-  if (type === 'submit_ok') return `ok, at ${String(body['index'])}`
-  if (type === 'error') return String(body['text'])
-  if (type === 'AppendEntriesResult') {
-    const result = body['success'] === true ? 'ok' : 'no'
-    return `${result} T${String(body['term'])}${body['success'] === true ? ` to ${String(body['answered'])}` : ''}`
-  }
-  const entries = body['entries'] as readonly Entry[] | undefined
-  if (type !== 'AppendEntries' || entries === undefined) return raftLabel(body)
-  const after = `${String(body['prevLogIndex'])}`
-  return entries.length === 0
-    ? `Append T${String(body['term'])}`
-    : `Append T${String(body['term'])} ${after}+${entries.map((entry) => textOf(entry.command)).join(' ')}`
 }
 
 /** Returns the fields that diagrams show for a server, with its log on one line. */
@@ -96,7 +76,7 @@ export function logPicture(state: LogState, textOf: (command: Json) => string): 
   const { role, currentTerm, log, lastIncluded, commitIndex } = state
   const logStart = lastIncluded.index + 1
   return {
-    status: `${role} T${currentTerm}`,
+    status: `${role}, term ${currentTerm}`,
     leads: role === 'leader',
     term: currentTerm,
     logStart,
@@ -106,4 +86,9 @@ export function logPicture(state: LogState, textOf: (command: Json) => string): 
       committed: logStart + i <= commitIndex,
     })),
   }
+}
+
+/** A learner's edited copy of another protocol may import this. */
+export function logLabel(body: Body, textOf: (command: Json) => string): Label {
+  return labelRaft(textOf)(body)
 }

@@ -12,7 +12,6 @@ import {
   commandText,
   emptyMap,
   type KeyValueState,
-  keyValueLabel,
   keyValueMachine,
   keyValueView,
   type RaftKeyValueRules,
@@ -20,6 +19,7 @@ import {
   type RequestMessage,
   raftKeyValue,
 } from './raftKeyValue.ts'
+import { labelRaft } from './raftLabels.ts'
 import { logPicture } from './raftLog.ts'
 import { changeCommitted, changeDone, transferSucceeds } from './raftMembersProperties.ts'
 import { raftMembersPictures, withEntries } from './raftPicture.ts'
@@ -390,7 +390,7 @@ export const raftMembers = defineProtocol({
     })
     return [...raftKeyValue.load!(rng, cluster, forMs), ...changes.flat()]
   },
-  label: (body) => keyValueLabel(body, entryText),
+  label: labelRaft(describeEntry),
   pictures: withEntries(raftMembersPictures, entryText),
 })
 
@@ -414,4 +414,13 @@ export function entryText(command: Json): string {
 function textOf({ members, before }: Configuration): string {
   const text = (names: readonly string[]) => `{${names.join(' ')}}`
   return before === undefined ? text(members) : `${text(before)}+${text(members)}`
+}
+
+/** Like `entryText`, for a label, which has room to say what a configuration is. */
+export function describeEntry(command: Json): string {
+  const { members, before } = configurationIn(command) ?? {}
+  if (members === undefined) return commandText(command)
+  return before === undefined
+    ? `members {${members.join(' ')}}`
+    : `joint {${before.join(' ')}} and {${members.join(' ')}}`
 }

@@ -358,11 +358,6 @@ export const raftReads = defineProtocol({
     ],
     WRITE_PROBE,
   ),
-  label(body) {
-    const { type, index } = body
-    if (type === 'ReadIndex') return 'which index?'
-    if (type === 'ReadIndexResult') return `index ${String(index)}`
-    return forwardLabel(body)
-  },
+  label: forwardLabel,
   pictures: withEntries(raftReadsPictures, commandText),
 })

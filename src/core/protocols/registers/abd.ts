@@ -13,6 +13,7 @@ import { listCell } from '../basics/pictureCells.ts'
 import { available, linearizableRegister } from '../shared/clients.ts'
 import { loadOf } from '../shared/load.ts'
 import { spacedRequests } from '../shared/spacedRequests.ts'
+import { abdLabel } from './abdLabels.ts'
 import { abdPictures } from './abdPicture.ts'
 import { versionCells } from './versionCells.ts'
 
@@ -329,12 +330,6 @@ export const abd = defineProtocol({
   ],
   load: loadOf(8, (rng, i) => (rng.chance(0.5) ? { type: 'put', value: `v${i}` } : { type: 'get' })),
   refusals: 'stay',
-  label(body) {
-    const value = body['value'] === null ? EMPTY_TEXT : String(body['value'])
-    if (body.type === 'get_ok') return value
-    if (body.type === 'put') return `put ${value}`
-    if (body.type === 'queried') return `has ${value}`
-    return body.type === 'record' ? `store ${value}` : body.type === 'recorded' ? 'store_ok' : body.type
-  },
+  label: abdLabel,
   pictures: abdPictures,
 })

@@ -5,6 +5,7 @@ import { type AnyProperty, property } from '../../world/property.ts'
 import { defineProtocol } from '../../world/protocol.ts'
 import { allFaultsExcept } from '../../world/tolerance.ts'
 import { listCell } from '../basics/pictureCells.ts'
+import { formatValue, labelBy } from '../shared/labels.ts'
 import { spacedRequests } from '../shared/spacedRequests.ts'
 import { versionCells } from './versionCells.ts'
 
@@ -151,10 +152,11 @@ export const cart = defineProtocol({
   ],
   refusals: 'stay',
   unchanged: 'handled',
-  label(body) {
-    const items = (list: unknown) => (list as readonly string[]).join(' ') || EMPTY_TEXT
-    if (body.type === 'add') return `add ${String(body['item'])}`
-    if (body.type === 'cart') return items((body['cart'] as Cart).items)
-    return body.type === 'items_ok' || body.type === 'holds' ? items(body['items']) : body.type
-  },
+  label: labelBy({
+    add: ({ item }) => ['add', formatValue(item)],
+    cart: ({ cart }) => ['replicate cart', formatValue((cart as Cart).items)],
+    items: ['get items'],
+    items_ok: ({ items }) => ['returns', formatValue(items)],
+    holds: ({ items }) => `holds ${formatValue(items)}`,
+  }),
 })

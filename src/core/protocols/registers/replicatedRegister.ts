@@ -4,10 +4,11 @@
  */
 import type { Json } from '../../base/canonical.ts'
 import { EMPTY_TEXT } from '../../base/emptyText.ts'
-import { type Context, defineNode } from '../../node/node.ts'
+import { type Body, type Context, defineNode } from '../../node/node.ts'
 import { assignAlike, defineProtocol } from '../../world/protocol.ts'
 import { allFaultsExcept } from '../../world/tolerance.ts'
 import { available, linearizableRegister, sequentialRegister, sessionGuarantees } from '../shared/clients.ts'
+import { labelBy, valuePart } from '../shared/labels.ts'
 import { spacedRequests } from '../shared/spacedRequests.ts'
 import { versionCells } from './versionCells.ts'
 
@@ -117,6 +118,12 @@ function server(rule: ReplicatedRegisterRules) {
   })
 }
 
+const clientLabel = labelBy({
+  get: ({ at, seen }) => ['get', Number(seen) > 0 && `version ${seen} or later`, at === 'here' && 'locally'],
+  get_ok: ({ value, version }) => ['returns', valuePart(value), Number(version) > 0 && `version ${version}`],
+  put_ok: ({ version }) => ['put ok', '|', `version ${version}`],
+})
+
 export const replicatedRegister = defineProtocol({
   name: 'replicated-register',
   source:
@@ -154,21 +161,20 @@ export const replicatedRegister = defineProtocol({
   ],
   refusals: 'stay',
   unchanged: 'handled',
-  label(body) {
-    const shown = (value: unknown) => (value === null ? EMPTY_TEXT : String(value))
-    switch (body.type) {
-      case 'get_ok':
-        return shown(body['value'])
-      case 'put':
-        return `put ${shown(body['value'])}`
-      case 'copy':
-        return `copy ${shown((body['copy'] as VersionedValue).value)}`
-      case 'ask':
-        return `ask ${(body['request'] as { type: string }).type}`
-      case 'tell':
-        return 'tell'
-      default:
-        return body.type
-    }
-  },
+  label: labelBy(
+    {
+      copy({ copy }) {
+        const { value, version } = copy as VersionedValue
+        return ['replicate', valuePart(value), `version ${version.count}`]
+      },
+      ask: ({ request }) => ['forward', describeForwarded(request as Body)],
+      tell: ({ answer }) => ['forward', describeForwarded(answer as Body)],
+    },
+    clientLabel,
+  ),
 })
+
+function describeForwarded({ type, value }: Body): string {
+  const name = type === 'get_ok' ? 'reply' : type.replace('_', ' ')
+  return value === undefined ? name : `${name} ${valuePart(value)}`
+}

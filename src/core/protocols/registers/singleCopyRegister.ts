@@ -6,6 +6,7 @@ import { EMPTY_TEXT } from '../../base/emptyText.ts'
 import { defineNode } from '../../node/node.ts'
 import { defineProtocol } from '../../world/protocol.ts'
 import { available, linearizableRegister } from '../shared/clients.ts'
+import { labelBy } from '../shared/labels.ts'
 
 type Request = { readonly type: 'put'; readonly value: string } | { readonly type: 'get' }
 
@@ -38,6 +39,5 @@ export const singleCopyRegister = defineProtocol({
     { faults: ['pause', 'drift', 'delay'] },
   ],
   refusals: 'stay',
-  label: (body) =>
-    body.type === 'get_ok' ? (body['value'] === null ? EMPTY_TEXT : String(body['value'])) : body.type,
+  label: labelBy({}),
 })

@@ -5,6 +5,7 @@
 import { type Context, defineNode } from '../../node/node.ts'
 import { defineProtocol } from '../../world/protocol.ts'
 import { BENIGN_FAULTS } from '../../world/tolerance.ts'
+import { labelBy } from '../shared/labels.ts'
 import { noLostVersion, progressOf } from './reshardingProperties.ts'
 
 const RETRY_MS = 50
@@ -173,5 +174,13 @@ export const onlineMigration = defineProtocol({
     { faults: BENIGN_FAULTS, params: { writes: 5 } },
   ],
   properties: [noLostVersion, progressOf(['job'], 'the migration')],
-  label: ({ type, version }) => (version === undefined ? type : `${type} v${String(version)}`),
+  label: labelBy({
+    put: ({ version }) => ['put', `version ${version}`],
+    ok: ({ version }) => ['put ok', `version ${version}`],
+    row: ({ version }) => ['row', `version ${version}`],
+    stored: ({ version }) => ['copied', `version ${version}`],
+    read_only: ['refused:', 'read-only'],
+    acked: ({ version }) => `acked version ${version}`,
+    serves: ({ version }) => `serves version ${version}`,
+  }),
 })

@@ -66,7 +66,7 @@ export const noLostVersion = property<
     kind: 'always',
     broken: ({ acked, served }) =>
       served !== null && served < acked
-        ? `v${acked} was acknowledged, but the new database serves v${served}`
+        ? `version ${acked} was acknowledged, but the new database serves version ${served}`
         : null,
   },
 })

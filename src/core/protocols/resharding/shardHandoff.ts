@@ -4,6 +4,8 @@
  */
 import { defineProtocol } from '../../world/protocol.ts'
 import { BENIGN_FAULTS } from '../../world/tolerance.ts'
+import { labelBy } from '../shared/labels.ts'
+import { handoffLabel } from './handoffLabels.ts'
 import { appliedOnce, noLostAppend, progressOf } from './reshardingProperties.ts'
 import { client, controller } from './shardRouting.ts'
 import { serverRules, shardServer } from './shardServer.ts'
@@ -55,12 +57,5 @@ export const shardHandoff = defineProtocol({
     },
   ],
   properties: [noLostAppend, appliedOnce, progressOf(['client', 'controller'], 'every write and every move')],
-  label({ type, shard, seq, epoch, rows }) {
-    const list = Array.isArray(rows) ? `[${rows.join(' ')}]` : ''
-    if (type === 'append') return `append #${String(seq)}`
-    if (type === 'ok' || type === 'acked') return type === 'ok' ? 'ok' : list
-    if (type === 'wrong_owner') return 'not here'
-    if (epoch === undefined) return type
-    return `${type} ${type === 'move' ? `${String(shard)} ` : ''}e${String(epoch)}`
-  },
+  label: labelBy({ acked: ({ rows }) => `acked [${(rows as string[]).join(' ')}]` }, handoffLabel),
 })

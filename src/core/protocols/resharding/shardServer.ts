@@ -102,12 +102,14 @@ export const shardServer = (rule: typeof serverRules) =>
       values: Object.fromEntries(
         Object.entries(state).map(([name, { status, epoch, rows }]) => [
           name,
-          `${status} e${epoch} [${rows.join(' ')}]`,
+          `${status}, epoch ${epoch} [${rows.join(' ')}]`,
         ]),
       ),
       details: {
         seen: Object.values(state)
-          .flatMap(({ sessions }) => Object.entries(sessions).map(([client, { seq }]) => `${client}#${seq}`))
+          .flatMap(({ sessions }) =>
+            Object.entries(sessions).map(([client, { seq }]) => `${client} seq ${seq}`),
+          )
           .join(' '),
       },
     }),

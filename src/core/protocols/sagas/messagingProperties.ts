@@ -6,9 +6,9 @@
  * and the broker emits `{ type: 'dead-letter', tx }`. After a restart, each node emits these outputs again
  * from its durable state. The request that starts a transaction has the fields `tx` and `poison`.
  */
-import type { Body } from '../../node/node.ts'
 import { type AnyProperty, type Cluster, type Observation, property } from '../../world/property.ts'
 import { effectOnce } from '../shared/effectOnce.ts'
+import { formatValue, labelBy } from '../shared/labels.ts'
 
 type EventHistory = {
   readonly committed: readonly string[]
@@ -211,25 +211,21 @@ export const payRequests = {
   },
 }
 
-/** Returns the diagram label for a message or an output. */
-export function eventLabel(body: Body): string {
-  switch (body.type) {
-    case 'decide':
-    case 'pay_ok':
-      return String(body['decision'])
-    case 'effect':
-      return Number(body['times']) > 1
-        ? `applied ${String(body['times'])} times`
-        : `applied ${String(body['id'])}`
-    case 'dead-letter':
-      return `dead letter ${String(body['tx'])}`
-    case 'recovered':
-      return ''
-    case 'publish':
-    case 'event':
-    case 'half':
-      return `${body.type} ${String(body['tx'])}`
-    default:
-      return body.type
-  }
-}
+export const eventLabel = labelBy({
+  pay: ({ tx }) => ['pay', formatValue(tx)],
+  publish: ({ tx }) => ['publish', formatValue(tx)],
+  published: ({ tx }) => ['published', formatValue(tx)],
+  event: ({ tx }) => ['event', formatValue(tx)],
+  ack: ({ tx }) => ['ack', formatValue(tx)],
+  nack: ({ tx }) => ['reject', formatValue(tx)],
+  half: ({ tx }) => ['half message', formatValue(tx)],
+  half_ok: ({ tx }) => ['half message ok', formatValue(tx)],
+  commit: ({ tx }) => ['commit', formatValue(tx)],
+  rollback: ({ tx }) => ['rollback', formatValue(tx)],
+  check: ({ tx }) => ['check-back', formatValue(tx)],
+  pay_ok: ({ decision, tx }) => ['reply', decision === 'commit' ? 'paid' : 'aborted', formatValue(tx)],
+  decide: ({ decision }) => `${decision}`,
+  effect: ({ id, times }) => (Number(times) > 1 ? `applied ${times} times` : `applied ${id}`),
+  'dead-letter': ({ tx }) => `dead letter ${tx}`,
+  recovered: '',
+})

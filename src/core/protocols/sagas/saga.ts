@@ -9,6 +9,7 @@ import { defineProtocol } from '../../world/protocol.ts'
 import { BENIGN_FAULTS } from '../../world/tolerance.ts'
 import { mapCells, storedUnder } from '../basics/pictureCells.ts'
 import { spacedRequests } from '../shared/spacedRequests.ts'
+import { sagaLabel } from './sagaLabels.ts'
 import { exactCharge, outcomeHonored } from './sagaOutcomes.ts'
 import { completes, pivotStays, sagaEnds, sagaProperties } from './sagaProperties.ts'
 import {
@@ -317,25 +318,5 @@ export const saga = defineProtocol({
   label: sagaLabel,
 })
 
-/** Returns the diagram label for a message or an output. */
-export function sagaLabel(body: { readonly type: string; readonly [field: string]: unknown }): string {
-  switch (body.type) {
-    case 'step':
-      return Number(body['times']) === 0
-        ? ''
-        : Number(body['times']) === 1
-          ? 'step done'
-          : `step done ${body['times']} times`
-    case 'recovered':
-      return ''
-    case 'undone':
-      return 'undone'
-    case 'saga':
-    case 'begin_ok':
-      return String(body['outcome'])
-    case 'spend_ok':
-      return `took ${String(body['taken'])}`
-    default:
-      return body.type
-  }
-}
+/** A learner's edited copy of another protocol may import this. */
+export { sagaLabel }

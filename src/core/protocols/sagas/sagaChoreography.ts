@@ -7,7 +7,7 @@ import { type Context, defineNode } from '../../node/node.ts'
 import { defineProtocol } from '../../world/protocol.ts'
 import { BENIGN_FAULTS } from '../../world/tolerance.ts'
 import { spacedRequests } from '../shared/spacedRequests.ts'
-import { sagaLabel } from './saga.ts'
+import { sagaLabel } from './sagaLabels.ts'
 import { exactCharge, outcomeHonored } from './sagaOutcomes.ts'
 import { completes, sagaEnds, sagaProperties } from './sagaProperties.ts'
 import {

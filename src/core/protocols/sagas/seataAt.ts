@@ -9,6 +9,8 @@ import { type Context, defineNode } from '../../node/node.ts'
 import { defineProtocol } from '../../world/protocol.ts'
 import { BENIGN_FAULTS } from '../../world/tolerance.ts'
 import { listCell } from '../basics/pictureCells.ts'
+import { labelByTransaction } from '../commit/commitLabels.ts'
+import { labelBy } from '../shared/labels.ts'
 import { spacedRequests } from '../shared/spacedRequests.ts'
 import { branchesFinish, noDirtyWrite } from './seataAtProperties.ts'
 
@@ -214,11 +216,15 @@ export const seataAt = defineProtocol({
       ),
     },
   ],
-  label({ type, tx, amount, balance, started }) {
-    if (type === 'row') return `balance ${String(balance)}`
-    if (type === 'read_ok') return String(balance)
-    if (type === 'begin_ok') return started === true ? 'started' : 'locked'
-    if (type === 'withdraw') return `withdraw ${String(amount)}`
-    return tx === undefined ? type : `${type} ${String(tx)}`
-  },
+  label: labelBy(
+    {
+      update: ({ tx, amount }) => ['update', `${tx}`, `amount ${amount}`],
+      begin_ok: ({ started }) => [started ? 'transaction started' : 'row is locked'],
+      read_ok: ({ balance }) => ['returns', `balance ${balance}`],
+      withdraw: ({ amount }) => ['withdraw', `amount ${amount}`],
+      withdraw_ok: ['withdraw ok'],
+      row: ({ balance }) => `balance ${balance}`,
+    },
+    labelByTransaction,
+  ),
 })

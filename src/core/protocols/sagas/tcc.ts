@@ -7,11 +7,12 @@ import { type Context, defineNode, type OperationId } from '../../node/node.ts'
 import { defineProtocol } from '../../world/protocol.ts'
 import { BENIGN_FAULTS } from '../../world/tolerance.ts'
 import { mapCells, storedUnder } from '../basics/pictureCells.ts'
-import { atomicCommit, commitLabel, someCommit } from '../commit/atomicCommit.ts'
+import { atomicCommit, someCommit } from '../commit/atomicCommit.ts'
 import { waitsForEverything } from '../commit/blockedRows.ts'
 import { noneVisible } from '../commit/noneVisible.ts'
 import { effectOnce } from '../shared/effectOnce.ts'
 import { spacedRequests } from '../shared/spacedRequests.ts'
+import { tccLabel } from './sagaLabels.ts'
 import { exactCharge, noHangingTry, outcomeHonored, resourceConservation } from './tccProperties.ts'
 
 /** The status of a transaction in an account's fence log, or null if the account has no record of it. */
@@ -381,24 +382,5 @@ export const tcc = defineProtocol({
       ]),
     },
   ],
-  label(body) {
-    switch (body.type) {
-      case 'account':
-        return `${String(body['available'])} of ${String(body['has'])}`
-      case 'vote':
-        return body['yes'] === true ? '' : 'refuses'
-      case 'decide':
-        return body['decision'] === 'commit' ? 'confirm' : 'cancel'
-      case 'begin_ok':
-        return String(body['phase'])
-      case 'read_ok':
-        return `${String(body['available'])} available`
-      case 'buy':
-        return `buy ${String(body['amount'])}`
-      case 'buy_ok':
-        return body['paid'] === true ? 'paid' : 'refused'
-      default:
-        return commitLabel(body) ?? body.type
-    }
-  },
+  label: tccLabel,
 })

@@ -4,7 +4,6 @@
  */
 
 import { sameCanonical } from '../../base/canonical.ts'
-import { EMPTY_TEXT } from '../../base/emptyText.ts'
 import { ownValue } from '../../base/ownValue.ts'
 import { type Body, type Context, defineNode, type Message, type OperationId } from '../../node/node.ts'
 import { defineProtocol } from '../../world/protocol.ts'
@@ -13,6 +12,7 @@ import { listCell } from '../basics/pictureCells.ts'
 import { answered } from '../shared/clients.ts'
 import { spacedRequests } from '../shared/spacedRequests.ts'
 import { commonSlot, keySlot } from './keySlots.ts'
+import { slotLabel } from './slotLabels.ts'
 import { found, keysStay, rightValue, STORED } from './slotProperties.ts'
 
 type OpenCommand = {
@@ -391,16 +391,5 @@ export const hashSlots = defineProtocol({
     },
   ],
   properties: [found, keysStay, answered, rightValue],
-  label(body) {
-    const key = String(body['key'] ?? '').replace('{ann}', '')
-    if (body.type === 'get') return body['asking'] === true ? `ASKING ${key}` : `get ${key}`
-    if (body.type === 'moved' || body.type === 'ask') return `${body.type.toUpperCase()} ${body['to']}`
-    if (body.type === 'value' || body.type === 'get_ok') return String(body['value'] ?? EMPTY_TEXT)
-    if (body.type === 'values' || body.type === 'mget_ok')
-      return (body['values'] as readonly (string | null)[]).map((value) => value ?? EMPTY_TEXT).join(', ')
-    if (body.type === 'mget') return `${body['asking'] === true ? 'ASKING' : 'mget'} both`
-    if (body.type === 'error') return String(body['text'])
-    if (body.type === 'crossslot' || body.type === 'tryagain') return body.type.toUpperCase()
-    return key === '' ? body.type : `${body.type} ${key}`
-  },
+  label: slotLabel,
 })

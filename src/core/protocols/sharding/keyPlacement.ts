@@ -5,6 +5,7 @@
 import { type Context, defineNode } from '../../node/node.ts'
 import { defineProtocol } from '../../world/protocol.ts'
 import { answered } from '../shared/clients.ts'
+import { formatValue, labelBy } from '../shared/labels.ts'
 import { assignPartitions } from './fixedPartitions.ts'
 import { preferenceList, type RingPoint, wrapIndex } from './hashRing.ts'
 import { clockwise, evenKeys, evenRequests, monotone, nothingLost, placed } from './placementProperties.ts'
@@ -237,9 +238,12 @@ export const keyPlacement = defineProtocol({
   // This model only takes measurements on a single node.
   tolerates: [],
   properties: [placed, monotone, evenKeys, evenRequests, nothingLost, answered, clockwise],
-  label(body) {
-    if (body.type === 'spread') return `fullest node: ${(body['keys'] as { most: number }).most} keys`
-    if (body.type === 'moved') return `${body['moved']} keys moved`
-    return body.type.endsWith('_ok') ? `${body['moved']} moved` : `${body.type} ${body['node']}`
-  },
+  label: labelBy({
+    join: ({ node }) => ['join', formatValue(node)],
+    leave: ({ node }) => ['leave', formatValue(node)],
+    join_ok: ({ moved }) => ['joined:', `${moved} keys moved`],
+    leave_ok: ({ moved }) => ['left:', `${moved} keys moved`],
+    spread: ({ keys }) => `fullest node: ${(keys as { most: number }).most} keys`,
+    moved: ({ moved }) => `${moved} keys moved`,
+  }),
 })

@@ -8,6 +8,7 @@ import type { NodeSnapshot } from '../../world/pictures.ts'
 import { property } from '../../world/property.ts'
 import { defineProtocol } from '../../world/protocol.ts'
 import { answered } from '../shared/clients.ts'
+import { labelBy } from '../shared/labels.ts'
 import { assertMillis } from '../timestamps/clockBound.ts'
 
 /** The rules that the faulty variants in `spannerVariants.ts` override. */
@@ -120,12 +121,11 @@ export const clockSync = defineProtocol({
   requests: { sync: { to: 'host', fields: {}, says: 'starts an exchange with the time server' } },
   properties: [withinBound, answered],
   tolerates: [{ faults: ['loss', 'duplicate', 'crash', 'partition', 'pause', 'delay'] }],
-  label(body) {
-    if (body.type === 'poll') return `T1=${String(body['t1'])}`
-    if (body.type === 'time') return `T2=${String(body['t2'])} T3=${String(body['t3'])}`
-    if (body.type !== 'estimate') return body.type
-    return `T4=${String(body['t4'])}: offset ${signed(Number(body['offsetMs']))} +/- ${String(body['boundMs'])}`
-  },
+  label: labelBy({
+    poll: ({ t1 }) => ['poll', `sent at T1=${t1}`],
+    time: ({ t2, t3 }) => ['time', `T2=${t2}, T3=${t3}`],
+    estimate: ({ t4, offsetMs, boundMs }) => `T4=${t4}: offset ${signed(Number(offsetMs))} +/- ${boundMs} ms`,
+  }),
   pictures: {
     holds({ role, state, timers }: NodeSnapshot<Host & Server>) {
       if (role === 'server') return state.polls.map(({ t2 }) => ({ text: `T2=${t2} T3=${timers[0]?.dueMs}` }))

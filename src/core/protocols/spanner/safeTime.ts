@@ -10,6 +10,7 @@ import { type Context, defineNode, type Message } from '../../node/node.ts'
 import { property } from '../../world/property.ts'
 import { defineProtocol } from '../../world/protocol.ts'
 import { listCell } from '../basics/pictureCells.ts'
+import { formatValue, labelBy } from '../shared/labels.ts'
 
 type Version = { readonly value: string; readonly at: number }
 type Step = 'write' | 'prepare' | 'commit'
@@ -105,7 +106,7 @@ function follower(rule: typeof rules) {
       waits: state.reads.length > 0,
       values: {
         applied: state.applied,
-        prepared: listCell(state.prepared.map(({ value, at }) => `${value}@${at}`)),
+        prepared: listCell(state.prepared.map(({ value, at }) => `${value} at ${at} ms`)),
         'safe time': computeSafeTime(state),
       },
     }),
@@ -209,9 +210,13 @@ export const safeTime = defineProtocol({
   },
   properties: [completeSnapshot, readsAnswered],
   tolerates: [{ faults: ['pause', 'drift', 'delay'], requests: REQUESTS }],
-  label({ type, step, value, values, at }) {
-    if (type === 'logged') return ''
-    if (type === 'read') return `read @${at}`
-    return type === 'read_ok' ? String(values) : `${step ?? type} ${value}@${at}`
-  },
+  label: labelBy(
+    {
+      read: ({ at }) => ['read', `at timestamp ${at}`],
+      read_ok: ({ values, at }) => ['returns', formatValue(values), `timestamp ${at}`],
+      entry: ({ step, value, at }) => ['replicate', `${step} ${value}, timestamp ${at}`],
+      logged: '',
+    },
+    ({ type, value, at }) => (at === undefined ? type : [type, `${value}, timestamp ${at}`]),
+  ),
 })

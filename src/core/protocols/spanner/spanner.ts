@@ -5,12 +5,11 @@
  * Left out: Paxos and its followers, crashes, aborts, wound-wait, and the reads of read-write transactions. Without
  * wound-wait, two transactions deadlock if each writes both shards and they have different coordinators.
  */
-import { EMPTY_TEXT } from '../../base/emptyText.ts'
-import type { Body } from '../../node/node.ts'
 import type { Hold, NodeSnapshot } from '../../world/pictures.ts'
 import { defineProtocol } from '../../world/protocol.ts'
 import type { Tolerance } from '../../world/tolerance.ts'
 import { answered } from '../shared/clients.ts'
+import { formatValue, labelBy, valuePart } from '../shared/labels.ts'
 import { assertMillis } from '../timestamps/clockBound.ts'
 import { strictlySerializable } from './spannerProperties.ts'
 import { reader } from './spannerReader.ts'
@@ -28,34 +27,31 @@ function mixedRequests(gapMs: number): NonNullable<Tolerance['requests']> {
   }).flat()
 }
 
-function label({ type, ...fields }: Body): string {
-  const text = (field: string): string => String(fields[field] ?? EMPTY_TEXT)
-  switch (type) {
-    case 'write':
-      return fields['other'] ? `write ${text('value')}, ${text('other')}` : `write ${text('value')}`
-    case 'prepare':
-      return `prepare ${text('value')}`
-    case 'chosen':
-      return `[${text('earliest')}, ${text('latest')}]: picks ${text('at')}`
-    case 'write_ok':
-      return `ok @${text('at')}`
-    case 'served':
-      return `read @${text('at')}: ${text('value')}`
-    case 'got':
-      return text('value')
-    case 'read_ok':
-      return Object.keys(fields).sort().map(text).join(', ')
-    default:
-      return 'at' in fields ? `${type} @${text('at')}` : type
-  }
-}
+const label = labelBy({
+  write: ({ value, other }) => ['write', other ? `${value} and ${other}` : formatValue(value)],
+  prepare: ({ value }) => ['prepare', formatValue(value)],
+  prepared: ({ at }) => ['prepared', `timestamp ${at}`],
+  commit: ({ at }) => ['commit', `timestamp ${at}`],
+  write_ok: ({ at }) => ['write ok', `timestamp ${at}`],
+  get: ({ at }) => ['read at', `timestamp ${at}`],
+  got: ({ value }) => ['returns', valuePart(value)],
+  read_ok: ({ type: _, ...values }) => [
+    'returns',
+    Object.keys(values)
+      .sort()
+      .map((shard) => `${shard}=${formatValue(values[shard])}`)
+      .join(', '),
+  ],
+  chosen: ({ earliest, latest, at }) => `now is [${earliest}, ${latest}]: picks timestamp ${at}`,
+  served: ({ value, at }) => `reads ${formatValue(value)} at timestamp ${at}`,
+})
 
 function holds({ role, state }: NodeSnapshot<Shard>): Hold[] {
   if (role !== 'shard' || state.pendingAt === null) return []
   const pending = pendingText(state)
   return [
     { text: isPrepared(state) ? `prepared: ${pending}` : `commit wait: ${pending}` },
-    ...state.reads.map(({ body }) => ({ text: `read @${body.at} waits` })),
+    ...state.reads.map(({ body }) => ({ text: `read at ${body.at} ms waits` })),
   ]
 }
 

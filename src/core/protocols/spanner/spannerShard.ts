@@ -125,7 +125,7 @@ export function isPrepared({ queue, pendingAt }: Shard): boolean {
 }
 
 function listVersions({ versions }: Shard): string {
-  return versions.map(({ value, at }) => `${value}@${at}`).join(' ')
+  return versions.map(({ value, at }) => `${value} at ${at} ms`).join(', ')
 }
 
 function phaseText(state: Shard): string {
@@ -133,8 +133,11 @@ function phaseText(state: Shard): string {
   return isPrepared(state) ? `prepared at ${state.pendingAt}` : `commit wait until ${state.pendingAt}`
 }
 
-/** Returns `A@9` for a write in commit wait, and `A@>=9` for a prepared one, whose timestamp may still rise. */
+/** A prepared write's timestamp may still rise, unlike that of a write in commit wait. */
 export function pendingText(state: Shard): string | null {
   if (state.pendingAt === null) return null
-  return `${state.queue[0]!.body.value}${isPrepared(state) ? '@>=' : '@'}${state.pendingAt}`
+  const { value } = state.queue[0]!.body
+  return isPrepared(state)
+    ? `${value} at ${state.pendingAt} ms or later`
+    : `${value} at ${state.pendingAt} ms`
 }

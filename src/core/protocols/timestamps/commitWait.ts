@@ -10,6 +10,7 @@ import { assignAlike, defineProtocol } from '../../world/protocol.ts'
 import { BENIGN_FAULTS, type Tolerance } from '../../world/tolerance.ts'
 import { listCell } from '../basics/pictureCells.ts'
 import { answered } from '../shared/clients.ts'
+import { formatValue, labelBy } from '../shared/labels.ts'
 import { assertMillis } from './clockBound.ts'
 import { commitWaitPictures } from './commitWaitPicture.ts'
 import { externalConsistency, noInversion } from './externalConsistency.ts'
@@ -96,7 +97,7 @@ function server(rule: CommitWaitRules) {
     timers: { wait: commitReady },
     picture({ waiting }, disk) {
       const { value = EMPTY_TEXT, dateMs = null } = (disk.keys['shown'] ?? {}) as Partial<TimestampedValue>
-      const hidden = listCell(waiting.map((write) => `${write.put.body.value}@${write.dateMs}`))
+      const hidden = listCell(waiting.map((write) => `${write.put.body.value} at ${write.dateMs} ms`))
       return { values: { value, timestamp: dateMs, 'in commit wait': hidden } }
     },
   })
@@ -142,15 +143,14 @@ export const commitWait = defineProtocol({
     { faults: BENIGN_FAULTS, params: { epsilonMs: 50 }, requests: alternatingWrites(15) },
   ],
   tickMs: 10,
-  label(body) {
-    const dateMs = String(body['dateMs'])
-    if (body.type === 'put') return `put ${String(body['value'])}`
-    if (body.type === 'put_ok') return `ok, timestamp ${dateMs}`
-    if (body.type === 'dated') return `picks timestamp ${dateMs}`
-    if (body.type === 'shown') return `commits timestamp ${dateMs}`
-    if (body.type === 'get_ok')
-      return body['value'] === null ? EMPTY_TEXT : `${String(body['value'])}, timestamp ${dateMs}`
-    return body['dateMs'] === undefined ? body.type : `${body.type} ${dateMs}`
-  },
+  label: labelBy({
+    put_ok: ({ dateMs }) => ['put ok', `timestamp ${dateMs}`],
+    get_ok: ({ value, dateMs }) => [
+      'returns',
+      value === null ? formatValue(value) : `${value}, timestamp ${dateMs}`,
+    ],
+    dated: ({ dateMs }) => `picks timestamp ${dateMs}`,
+    shown: ({ dateMs }) => `commits timestamp ${dateMs}`,
+  }),
   pictures: commitWaitPictures,
 })

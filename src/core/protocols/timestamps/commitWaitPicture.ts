@@ -10,5 +10,5 @@ interface Server {
 
 export const commitWaitPictures: Pictures = {
   holds: ({ state }: NodeSnapshot<Server>) =>
-    state.waiting.map(({ put, dateMs }) => ({ text: `commit wait for ${put.body.value}@${dateMs}` })),
+    state.waiting.map(({ put, dateMs }) => ({ text: `commit wait for ${put.body.value} at ${dateMs} ms` })),
 }

@@ -102,6 +102,7 @@ export const hybridClocks = clockProtocol<HybridStamp>({
       return readingMs > ms ? { ms: readingMs, count: 0 } : { ms, count: count + 1 }
     },
     text: ({ ms, count }) => `${ms},${count}`,
+    describe: ({ ms, count }) => `clock ${ms} ms, counter ${count}`,
   },
   onHear: (own, heard) => (isBefore(own, heard) ? heard : own),
   before: isBefore,

@@ -5,10 +5,10 @@
  */
 
 import type { Json } from '../../base/canonical.ts'
-import type { Body } from '../../node/node.ts'
 import { defineProtocol } from '../../world/protocol.ts'
 import { BENIGN_FAULTS } from '../../world/tolerance.ts'
 import { agreement, someCommit, stability } from '../commit/atomicCommit.ts'
+import { labelBy, valuePart } from '../shared/labels.ts'
 import { type ClientRules, clientRules, type Job, percolatorClient, type Values } from './percolatorClient.ts'
 import {
   noLostUpdate,
@@ -50,6 +50,31 @@ const jobs: { readonly [job: string]: { readonly first: readonly number[]; reado
     },
   },
 }
+
+const label = labelBy({
+  time: ({ time }) => [time === undefined ? 'GetTimestamp' : `timestamp ${time}`],
+  get: ({ at }) => ['Get', `at start_ts ${at}`],
+  value: ({ value }) => ['returns', valuePart(value)],
+  locked: ({ start, primary }) => ['locked', `by start_ts ${start}`, `primary ${primary}`],
+  prewrite: ({ value, start, primary }) => [
+    'Prewrite',
+    valuePart(value),
+    `start_ts ${start}`,
+    `primary ${primary}`,
+  ],
+  prewritten: ({ start }) => ['Prewrite ok', '|', `start_ts ${start}`],
+  refused: ({ start }) => ['Prewrite refused', `start_ts ${start}`],
+  commit: ({ commit, start }) => ['Commit', `at commit_ts ${commit}`, `start_ts ${start}`],
+  rollback: ({ start }) => ['resolve lock', `of start_ts ${start}`],
+  outcome: ({ commit, start }) =>
+    commit === null
+      ? ['rolled back', `start_ts ${start}`]
+      : ['committed', `at commit_ts ${commit}`, `start_ts ${start}`],
+  holds: ({ value }) => `holds ${value}`,
+  transaction: ({ reads }) => `sees ${formatValues(reads)}`,
+  decide: ({ decision, value, tx }) => (decision === 'commit' ? `${value} is visible` : `${tx} rolled back`),
+  ended: ({ how }) => `${how}`,
+})
 
 export const percolator = defineProtocol({
   name: 'percolator',
@@ -154,37 +179,7 @@ export const percolator = defineProtocol({
   label,
 })
 
-const formatValues = (values: Json | undefined) => Object.values(values as Values).join(' and ')
-
-function label(body: Body): string {
-  const { type, at, start, commit, value, time } = body
-  switch (type) {
-    case 'time':
-      return time === undefined ? 'timestamp?' : String(time)
-    case 'get':
-      return `read at ${at}`
-    case 'value':
-    case 'holds':
-      return String(value)
-    case 'locked':
-      return `locked by t${start}`
-    case 'prewrite':
-      return `prewrite ${value}`
-    case 'prewritten':
-      return 'locked'
-    case 'commit':
-      return `commit at ${commit}`
-    case 'rollback':
-      return `resolve t${start}`
-    case 'outcome':
-      return commit === null ? 'rolled back' : 'committed'
-    case 'transaction':
-      return `sees ${formatValues(body['reads'])}`
-    case 'decide':
-      return body['decision'] === 'commit' ? `${value} is visible` : `${body['tx']} rolled back`
-    case 'ended':
-      return String(body['how'])
-    default:
-      return type
-  }
-}
+const formatValues = (values: Json | undefined): string =>
+  Object.entries(values as Values)
+    .map(([row, value]) => `${row}=${value}`)
+    .join(' and ')

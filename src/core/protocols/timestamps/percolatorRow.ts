@@ -134,16 +134,16 @@ export const percolatorRow = (rule: RowRules) =>
     },
     picture({ data, locks, writes }, _disk, { self }) {
       const latest = writes.findLast(({ commit }) => commit !== null)!
-      const lock = locks.map(({ start, primary }) => `${data[start]}@${start}, primary ${primary}`)
+      const lock = locks.map(({ start, primary }) => `${data[start]} at ts ${start}, primary ${primary}`)
       const newest = writes.at(-1)!
       return {
-        values: { value: `${data[latest.start]}@${latest.commit}`, lock: listCell(lock) },
+        values: { value: `${data[latest.start]} since ts ${latest.commit}`, lock: listCell(lock) },
         details: {
           versions: Object.entries(data)
-            .map(([start, value]) => `${value}@${start}`)
-            .join(' '),
+            .map(([start, value]) => `${value} at ts ${start}`)
+            .join(', '),
           pointer: locks.map(({ primary }) => (primary === self ? 'primary' : `see ${primary}`)).join(' '),
-          write: `commit@${latest.commit}`,
+          write: `commit_ts ${latest.commit}`,
           undone: newest.commit === null ? `t${newest.start}` : '',
           visible: String(data[latest.start]),
         },

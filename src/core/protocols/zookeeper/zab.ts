@@ -23,7 +23,8 @@ import {
   requestsApplied,
   successor,
 } from './zabProperties.ts'
-import { type FollowerState, type Transaction, type ZabRules, zabRules, zxidOf } from './zabRules.ts'
+import { type Transaction, type ZabRules, zabRules, zxidOf } from './zabRules.ts'
+import { zabLabel } from './zookeeperLabels.ts'
 
 /** A retry repeats the command and the `id`. To have the command applied again, send a new `id`. */
 type Message = ZabMessage | { readonly type: 'submit'; readonly command: string; readonly id?: number }
@@ -61,7 +62,7 @@ export function zabPicture(
   commandText: (command: Json) => string,
 ): NodePicture {
   return {
-    status: `${role} E${promised}`,
+    status: `${role}, epoch ${promised}`,
     leads: role === 'leader',
     term: promised,
     log: history.map(({ epoch, command }, i) => ({
@@ -141,7 +142,7 @@ export const zab = defineProtocol({
     },
   ],
   load: loadOf(12, (_rng, i) => ({ type: 'submit', command: `x${i}` })),
-  label: labelOf,
+  label: zabLabel,
   pictures: {
     // A proposal has a zxid but no index, so only synchronization can be drawn under the log.
     carries({ type, history }) {
@@ -154,44 +155,3 @@ export const zab = defineProtocol({
     },
   },
 })
-
-const textOf = (history: readonly Transaction[]) => `[${history.map(zxidOf).join(' ')}]`
-
-/** Labels a message or an output in a diagram. */
-function labelOf(body: { readonly type: string; readonly [field: string]: unknown }): string {
-  const { type } = body
-  const epoch = String(body['epoch'])
-  switch (type) {
-    case 'newEpoch':
-      return `epoch ${epoch}?`
-    case 'ackEpoch': {
-      const { current, history } = body['report'] as FollowerState
-      return `E${current} ${textOf(history)}`
-    }
-    case 'newLeader':
-      return `sync ${textOf(body['history'] as readonly Transaction[])}`
-    case 'propose': {
-      const next = body['next'] as Transaction
-      return `${zxidOf(next)} ${String(next.command)}`
-    }
-    case 'ack':
-    case 'commit':
-      return `${type} ${String(body['length'])}`
-    case 'ping':
-      return `ping ${epoch}`
-    case 'sync':
-      return 'request sync'
-    case 'apply':
-      return `apply ${String(body['zxid'])} ${String(body['command'])}`
-    case 'submit':
-      return String(body['command'])
-    case 'submit_ok':
-      return `ok, at ${String(body['index'])}`
-    case 'elected':
-      return `leads epoch ${epoch}`
-    case 'error':
-      return String(body['text'])
-    default:
-      return `${type} ${epoch}`
-  }
-}

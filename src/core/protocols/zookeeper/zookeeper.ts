@@ -18,6 +18,7 @@ import { hasEpochLeft, type ZabConfig, type ZabMessage, type ZabState, zabBroadc
 import { commitsSurvive } from './zabProperties.ts'
 import { type ZabRules, zabRules, zxidOf } from './zabRules.ts'
 import { zookeeperPictures } from './znodePicture.ts'
+import { zabLabel } from './zookeeperLabels.ts'
 import { freshAfterSync, freshAfterWrite } from './zookeeperProperties.ts'
 
 type ZooKeeperRules = ZabRules & {
@@ -233,20 +234,6 @@ export const zookeeper = defineProtocol({
     const key = rng.choose(['x', 'y'])
     return rng.chance(0.5) ? { type: 'write', key, value: i } : { type: 'read', key }
   }),
-  label(body, fits) {
-    const value = String(body['value'])
-    if (body.type === 'write') return `${String(body['key'])}=${value}`
-    if (body.type === 'read') return `read ${String(body['key'])}`
-    if (body.type === 'read_ok') return value
-    if (body.type === 'apply') return String(body['command'])
-    if (body.type === 'propose') {
-      const { epoch, counter, command } = body['next'] as { epoch: number; counter: number; command: Write }
-      return `${epoch}.${counter} ${command.key}=${String(command.value)}`
-    }
-    if (body.type === 'sync' && !('epoch' in body)) return 'sync'
-    return /^(?:write_ok|sync_ok|flush|flushed)$/.test(body.type)
-      ? body.type.replace('_', ' ')
-      : (zab.label?.(body, fits) ?? body.type)
-  },
+  label: zabLabel,
   pictures: zookeeperPictures,
 })

@@ -10,6 +10,7 @@ import { BENIGN_FAULTS } from '../../world/tolerance.ts'
 import { fencedStorage, type StorageRules, storageRules } from '../locks/fencedStorage.ts'
 import { fencedMonotonic } from '../locks/leaseProperties.ts'
 import { doneLabel, workersProgress } from '../locks/lockProperties.ts'
+import { labelBy } from '../shared/labels.ts'
 import type { Millis } from '../shared/millis.ts'
 import {
   type EphemeralNodeRules,
@@ -18,6 +19,7 @@ import {
   type FromService,
 } from './ephemeralNodes.ts'
 import { zookeeperLockPictures } from './znodePicture.ts'
+import { lockRecipeLabel } from './zookeeperLabels.ts'
 import { oneHolder, oneLiveHolder, workStored } from './zookeeperLockProperties.ts'
 
 type ZooKeeperLockRules = EphemeralNodeRules &
@@ -239,30 +241,12 @@ export const zookeeperLock = defineProtocol({
     },
     { faults: BENIGN_FAULTS, params: { times: 4, sessionMs: 400, workMs: 1, pingMs: 100, retryMs: 30 } },
   ],
-  label(body) {
-    const [number, token] = [String(body['number']), String(body['token'])]
-    switch (body.type) {
-      case 'created':
-      case 'watch':
-      case 'gone':
-      case 'remove':
-      case 'removed':
-        return `${body.type} ${number}`
-      case 'nodes':
-        return (body['numbers'] as readonly number[]).join(' ') || 'none'
-      case 'holds':
-        return `holds lock-${number}`
-      case 'write':
-        return `write #${token}`
-      case 'wrote':
-        return `stored write #${number}`
-      case 'fenced':
-        return `refused ${token}`
-      case 'ended':
-        return `session of ${String(body['session']).replace(/-[\d.]+$/, '')} expired`
-      default:
-        return body.type === 'worked' ? doneLabel(body) : body.type
-    }
-  },
+  label: labelBy(
+    {
+      ended: ({ session }) => `session of ${String(session).replace(/-[\d.]+$/, '')} expired`,
+      worked: doneLabel,
+    },
+    lockRecipeLabel,
+  ),
   pictures: zookeeperLockPictures,
 })

@@ -1,14 +1,12 @@
 /** Produces a short summary of the steps that a command took. */
 
-import { data, joined, type LocalizableText, prose, sentence } from '../../base/text/localizableText.ts'
-import { labelOf, messageLabel } from '../../draw/labels.ts'
-import { brief } from '../../draw/state.ts'
+import { joined, type LocalizableText, prose, sentence } from '../../base/text/localizableText.ts'
+import { fullLabel, markLabel, messageLabel } from '../../draw/labels.ts'
 import { filterEvents, listStepEvents } from '../../draw/stepEvents.ts'
-import { withoutHiddenFields } from '../../node/hiddenField.ts'
 import type { Body } from '../../node/node.ts'
 import { preempt } from '../../run/due.ts'
 import { apply } from '../../world/apply.ts'
-import { bodyText, type Choice } from '../../world/choice.ts'
+import type { Choice } from '../../world/choice.ts'
 import type { StepRecord } from '../../world/draft.ts'
 import type { Model } from '../../world/model.ts'
 import { choiceSentence } from '../../world/stepWording.ts'
@@ -56,7 +54,7 @@ function stepNote(model: Model, record: StepRecord): LocalizableText {
   const clauses = [choiceSentence(choice, 'parcel' in choice ? (body) => readable(model, body) : undefined)]
   const events = listStepEvents(model, record).filter(({ kind }) => kind === 'reported' || kind === 'sent')
   for (const [i, event] of events.entries()) {
-    if (event.kind === 'reported') clauses.push(joined([event.node, readable(model, event.body)], ': '))
+    if (event.kind === 'reported' && event.isNews) clauses.push(joined([event.node, event.label], ': '))
     if (event.kind !== 'sent') continue
     const [message, { to }] = [messageLabel(model, event.message.body), event.message]
     clauses.push(
@@ -72,11 +70,10 @@ function stepNote(model: Model, record: StepRecord): LocalizableText {
 function outputsOf(model: Model, steps: readonly StepRecord[]): LocalizableText[] {
   const groups: { readonly nodes: string[]; readonly says: LocalizableText }[] = []
   const reporting = steps.filter(({ outputs }) => outputs.length > 0)
-  for (const { node, body, label } of reporting.flatMap((step) =>
+  for (const { node, label: says } of reporting.flatMap((step) =>
     filterEvents(listStepEvents(model, step), 'reported'),
   )) {
-    if (label.text === '') continue
-    const says = labelOf(model, body) === body.type ? readable(model, body) : label
+    if (says.text === '') continue
     const group = groups.at(-1)
     if (group?.says.text === says.text && !group.nodes.includes(node)) group.nodes.push(node)
     else groups.push({ nodes: [node], says })
@@ -92,12 +89,6 @@ function latest(
   return [earlier(items.length - MAX_LISTED), ...items.slice(-MAX_LISTED)]
 }
 
-/** Formats a body with its fields. A body that contains records is described without JSON. */
 function readable(model: Model, body: Body): LocalizableText {
-  const text = bodyText(body)
-  if (!text.includes('{"')) return data(text)
-  const label = messageLabel(model, body)
-  if (label.text !== '' && label.text !== body.type) return label
-  const { type, ...fields } = withoutHiddenFields(body)
-  return data(`${type} (${brief(fields)})`)
+  return markLabel(fullLabel(model, body) || body.type)
 }

@@ -12,6 +12,7 @@ import type { Result, Run, Session } from '../session.ts'
 import { endOf, nearest, textsOf } from '../words.ts'
 import {
   ambiguityNote,
+  fitsLabel,
   formerWordsOf,
   isMoveNumber,
   isPlainSelector,
@@ -58,10 +59,10 @@ export function actOnMessages(session: Session, action: MessageAction): Result {
     for (const message of matches) takeStep(session, choose(parcelOf(message)), selector)
     return stepsSince(session, from)
   }
-  const isLabel = ({ text }: Word): boolean =>
-    text === nameOf(session, first) && !listTerms(session, first).includes(text.toLowerCase())
+  const isLabel = ({ text }: Word): boolean => !listTerms(session, first).includes(text.toLowerCase())
+  const { terms } = parseSelector(session.current, selector)
   const lasting =
-    (isNumber(selector) || selector.some(isLabel)) &&
+    (isNumber(selector) || (terms.some(isLabel) && readFormerNumber(selector[0]!.text) === null)) &&
     [name, writeSelector(session, first), ...textsOf(others)].join(' ')
   const result = takeStep(session, choose(parcelOf(first)), selector, ambiguityNote(session, matches))
   return lasting ? { ...result, commands: [lasting] } : result
@@ -89,18 +90,29 @@ export function listSelected(session: Session, name: string, words: readonly Wor
         : findFormerMove(session.world.wire, former, (word) => matchingMessages(session, [word])[0])
     return inOrder.filter((message) => parcel !== undefined && sameParcel(message, parcel))
   }
-  const { sender, receiver, party, ordinal, terms } = parseSelector(session.current, words)
-  const matches = inOrder.filter(
-    (message) =>
-      (sender ?? message.from) === message.from &&
-      (receiver ?? message.to) === message.to &&
-      (party === undefined || party === message.to || (name !== 'deliver' && party === message.from)) &&
-      terms.every(
-        ({ text }) =>
-          text === nameOf(session, message) || listTerms(session, message).includes(text.toLowerCase()),
-      ),
+  const select = (selector: Selector, fits: (message: Envelope) => boolean): Envelope[] => {
+    const { sender, receiver, party, ordinal } = selector
+    const matches = inOrder.filter(
+      (message) =>
+        (sender ?? message.from) === message.from &&
+        (receiver ?? message.to) === message.to &&
+        (party === undefined || party === message.to || (name !== 'deliver' && party === message.from)) &&
+        fits(message),
+    )
+    return ordinal === undefined ? matches : matches.slice(ordinal, ordinal + 1)
+  }
+  const selector = parseSelector(session.current, words)
+  const byData = select(selector, (message) =>
+    selector.terms.every(({ text }) => listTerms(session, message).includes(text.toLowerCase())),
   )
-  return ordinal === undefined ? matches : matches.slice(ordinal, ordinal + 1)
+  if (byData.length > 0) return byData
+  // A label may contain the name of a node, as in `attack signed by c`, so the longest one that fits comes first.
+  for (let end = words.length; end > 0; end--) {
+    const route = parseSelector(session.current, words.slice(end))
+    const fits = (message: Envelope): boolean => fitsLabel(session, message, texts.slice(0, end))
+    if (route.terms.length === 0 && inOrder.some(fits)) return select(route, fits)
+  }
+  return select(selector, (message) => fitsLabel(session, message, textsOf(selector.terms)))
 }
 
 export function parseSelector(run: Run, all: readonly Word[]): Selector {

@@ -3,7 +3,7 @@
 import { findFormerLie } from '../../../migrations/scenario/formerLies.ts'
 import { byText, canonicalText, type Json } from '../../base/canonical.ts'
 import { sentence } from '../../base/text/localizableText.ts'
-import { labelOf, verifySignature } from '../../draw/labels.ts'
+import { fullLabel, labelOf, verifySignature } from '../../draw/labels.ts'
 import type { Body } from '../../node/node.ts'
 import { bodyText, type Choice, type Parcel } from '../../world/choice.ts'
 import { messagesInFlight } from '../../world/choices.ts'
@@ -68,7 +68,9 @@ function listLabeled(
   const verify = (by: string, value: unknown, signature: unknown): boolean =>
     verifySignature(model, by, value as Json, signature as Json)
   const former = bodies.filter((body) => findFormerLie(origin.program, body, verify) === label)
-  return former.length > 0 ? former : bodies.filter((body) => labelOf(model, body) === label)
+  return former.length > 0
+    ? former
+    : bodies.filter((body) => [labelOf(model, body), fullLabel(model, body)].includes(label))
 }
 
 function listReplacements({ current, world }: Session, message: Parcel): Body[] {
@@ -121,7 +123,7 @@ export function sendableLabels(session: Session, node: string): readonly string[
 }
 
 function labelsOf({ current }: Session, bodies: readonly Body[]): readonly string[] {
-  return [...new Set(bodies.map((body) => labelOf(current.model, body)))].sort(byText)
+  return [...new Set(bodies.map((body) => fullLabel(current.model, body)))].sort(byText)
 }
 
 function parseClause(session: Session, node: string, words: readonly Word[], end: number): LieSpec {

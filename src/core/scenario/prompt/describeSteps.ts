@@ -46,7 +46,7 @@ export function describeSteps(session: Session, from: number, maxRows = MAX_ROWS
 export function drawReplies(run: Run, from: number, end = run.moments.length): Line[] {
   return run.moments.slice(from, end).flatMap((step) => {
     const operation = findAnswered(run, step)
-    return operation === undefined ? [] : [drawReply(step, operation, null)]
+    return operation === undefined ? [] : [drawReply(run.model, step, operation, null)]
   })
 }
 
@@ -60,7 +60,14 @@ function addChanges(run: Run, events: readonly RunEvent[]): readonly RunEvent[] 
   if (changes.length === 0) return events
   return [
     cause,
-    { ...cause, kind: 'output', from: [node], to: [], says: null, bodies: [changes] },
+    {
+      ...cause,
+      kind: 'output',
+      from: [node],
+      to: [],
+      says: null,
+      bodies: [{ kind: '', type: '', parts: ['', ...changes] }],
+    },
     ...effects,
   ]
 }

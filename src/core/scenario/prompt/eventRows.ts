@@ -1,12 +1,13 @@
 /** Chooses the few events that tell the most, and lays them out, one to a row. */
 
+import { fitParts, joinParts } from '../../base/label.ts'
 import { inEnglish } from '../../base/text/language.ts'
-import { data, type LocalizableText, sentence } from '../../base/text/localizableText.ts'
+import { data, joined, type LocalizableText, sentence } from '../../base/text/localizableText.ts'
 import { type Line, plain, toned } from '../../base/views/view.ts'
+import { markLabel } from '../../draw/labels.ts'
 import { wrapSpans } from '../../draw/wrap.ts'
-import { fitWords } from './formatBody.ts'
 import { canShareRow, mergeWhere } from './mergeEvents.ts'
-import type { RunEvent } from './runEvent.ts'
+import type { LabeledBody, RunEvent } from './runEvent.ts'
 
 /** An answer must leave room for the cluster's picture on a screen of 80 by 24. */
 export const MAX_ROWS = 5
@@ -59,20 +60,14 @@ export function chooseRows(all: readonly RunEvent[], count: number, { headlines,
     .map((event) => (replies.has(event) ? { ...event, reply: replies.get(event)! } : event))
 }
 
-/** A refusal, such as `vote yes=false`, is a kind of its own. */
-function identifyKind(words: readonly string[]): string {
-  return words.filter((word, i) => i === 0 || word.endsWith('=false')).join(' ')
-}
-
 function putRepeatedKindsLast(messages: readonly RunEvent[]): RunEvent[] {
-  const byKind = Map.groupBy(messages, ({ bodies }) => identifyKind(bodies[0]!))
+  const byKind = Map.groupBy(messages, ({ bodies }) => bodies[0]!.kind)
   return [...Array.from(byKind.values(), ([first]) => first!), ...messages]
 }
 
 /** Merges concurrent messages of one kind, although some of their fields differ. */
 function mergeSimilar(events: readonly RunEvent[]): RunEvent[] {
-  const identify = ({ isInFlight, bodies: [words = []] }: RunEvent): string =>
-    `${isInFlight} ${identifyKind(words)}`
+  const identify = ({ isInFlight, bodies }: RunEvent): string => `${isInFlight} ${bodies[0]?.kind}`
   return mergeWhere(
     events,
     identify,
@@ -86,7 +81,7 @@ function listFirstOfEachKind(events: readonly RunEvent[]): RunEvent[] {
   return events.filter(({ kind, from, to, bodies, says }) => {
     const known = seen.size
     const ends = kind === 'message' ? [...from.map((node) => `from ${node}`), ...to] : ['']
-    for (const words of bodies) for (const end of ends) seen.add(`${kind} ${identifyKind(words)} ${end}`)
+    for (const body of bodies) for (const end of ends) seen.add(`${kind} ${body.kind} ${end}`)
     if (says !== null) seen.add(says.text)
     return seen.size > known
   })
@@ -138,8 +133,8 @@ function drawContent(row: Row, width: number): Line {
   if (row.says !== null) return toned('dim', row.says)
   const fate = describeFate(row)
   const room = width - (fate === null ? 0 : fate.text.length + 2)
-  const text = fitBodies([...row.bodies, ...(row.reply?.bodies ?? [])], row.reply ? ' ⇄ ' : ', ', room)
-  const content = toned(row.kind === 'output' ? 'strong' : 'plain', data(text))
+  const text = fitBodies([...row.bodies, ...(row.reply?.bodies ?? [])], row.reply ? ' ⇄ ' : '; ', room)
+  const content = toned(row.kind === 'output' ? 'strong' : 'plain', text)
   return fate === null
     ? content
     : [...content, ...plain('  '), ...toned(row.isInFlight ? 'dim' : 'fault', fate)]
@@ -151,13 +146,15 @@ function describeFate({ to, lostTo, isInFlight }: Row): LocalizableText | null {
   return lostTo.length === to.length ? sentence`lost` : sentence`didn't reach ${lostTo.join(' ')}`
 }
 
-/** Shares the room among the bodies. Of more than two, it shows only the first and the last. */
-function fitBodies(bodies: readonly (readonly string[])[], separator: string, room: number): string {
-  const whole = bodies.map((words) => words.join(' ')).join(separator)
-  if (whole.length <= room) return whole
-  if (bodies.length === 1) return fitWords(bodies[0]!, room)
-  const last = bodies.at(-1)!
-  const between = bodies.length > 2 ? `${separator}…${separator}` : separator
-  const first = fitWords(bodies[0]!, room - between.length - Math.min(last.join(' ').length, room / 2))
-  return first + between + fitWords(last, room - first.length - between.length)
+/** Shares the room among the bodies. If they don't all fit, it shows only the first and the last. */
+function fitBodies(bodies: readonly LabeledBody[], separator: string, room: number): LocalizableText {
+  const fit = ({ parts, says }: LabeledBody, length: number): LocalizableText =>
+    says ?? markLabel(joinParts(fitParts(parts, length)))
+  const all = bodies.map((body) => fit(body, Infinity))
+  if (joined(all, separator).text.length <= room) return joined(all, separator)
+  if (bodies.length === 1) return fit(bodies[0]!, room)
+  const gap = bodies.length > 2 ? ['…'] : []
+  const free = room - joined(['', ...gap, ''], separator).text.length
+  const first = fit(bodies[0]!, free - fit(bodies.at(-1)!, free / 2).text.length)
+  return joined([first, ...gap, fit(bodies.at(-1)!, free - first.text.length)], separator)
 }

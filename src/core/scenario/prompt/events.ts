@@ -1,16 +1,13 @@
 /** Shortens the events of a run's steps to the rows that an answer can show. */
-
-import { canonicalText } from '../../base/canonical.ts'
-import { data, sentence } from '../../base/text/localizableText.ts'
+import { sentence } from '../../base/text/localizableText.ts'
+import { fullLabel, listLabelParts, markLabel } from '../../draw/labels.ts'
 import { filterEvents, listReports, listStepEvents, type StepEvent } from '../../draw/stepEvents.ts'
-import type { Body } from '../../node/node.ts'
 import { choiceFact } from '../../world/choiceFact.ts'
 import type { StepRecord } from '../../world/draft.ts'
 import type { Model } from '../../world/model.ts'
 import { choiceSentence, STEP_WORDING, wordFact } from '../../world/stepWording.ts'
 import type { Envelope } from '../../world/world.ts'
 import type { Run } from '../session.ts'
-import { listMessageWords, listRequestWords } from './formatBody.ts'
 import { mergeEvents } from './mergeEvents.ts'
 import type { RunEvent } from './runEvent.ts'
 
@@ -39,14 +36,11 @@ export function sortByRarity({ moments }: Run, events: readonly RunEvent[]): Run
   const counts = new Map<string | undefined, number>()
   for (const { sent, outputs } of moments.slice(-COUNTED_STEPS))
     for (const { body } of [...sent, ...outputs]) counts.set(body.type, (counts.get(body.type) ?? 0) + 1)
-  const count = ({ bodies }: RunEvent): number => Math.min(...bodies.map(([type]) => counts.get(type) ?? 0))
+  const count = ({ bodies }: RunEvent): number => Math.min(...bodies.map(({ type }) => counts.get(type) ?? 0))
   return events.toSorted((a, b) => count(a) - count(b))
 }
 
 class EventReader {
-  /** Heartbeats repeat, and choosing a message's fields takes several calls of the protocol's `label`. */
-  private readonly wordsByBody = new Map<string, readonly string[]>()
-
   constructor(private readonly model: Model) {}
 
   readStep(step: StepRecord): RunEvent[] {
@@ -55,7 +49,12 @@ class EventReader {
       Map.groupBy(listReports(events), ({ node }) => node),
       ([node, outputs]) => ({
         ...createEvent('output', step, [node]),
-        bodies: outputs.map(({ body }) => this.listWords(body)),
+        bodies: outputs.map(({ body: { type }, label }) => ({
+          kind: type,
+          type,
+          parts: [label.text],
+          says: label,
+        })),
       }),
     )
     // The sentence of a crash that is the step itself says more, such as that only the process has crashed.
@@ -77,7 +76,8 @@ class EventReader {
     if (!names.includes(to) && fate === 'delivered') return []
     const isRequest = !names.includes(from)
     const lostTo = fate === 'lost' ? [to] : []
-    const bodies = [isRequest ? listRequestWords(body) : this.listWords(body)]
+    const parts = listLabelParts(this.model, body)
+    const bodies = [{ kind: parts[0] ?? '', type: body.type, parts }]
     return [
       {
         ...createEvent(isRequest ? 'request' : 'message', step, [from]),
@@ -102,18 +102,8 @@ class EventReader {
     const says =
       choice.kind === 'cut'
         ? wordFact(fact, STEP_WORDING[fact.verb].row?.says, this.model.cluster.names)
-        : choiceSentence(choice, (body) => data(this.listWords(body).join(' ')))
+        : choiceSentence(choice, (body) => markLabel(fullLabel(this.model, body)))
     return [{ ...createEvent('fault', step, []), says }]
-  }
-
-  private listWords(body: Body): readonly string[] {
-    const key = canonicalText(body)
-    let words = this.wordsByBody.get(key)
-    if (words === undefined) {
-      words = listMessageWords(this.model, body)
-      this.wordsByBody.set(key, words)
-    }
-    return words
   }
 }
 

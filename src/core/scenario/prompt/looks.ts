@@ -4,6 +4,7 @@ import { byText } from '../../base/canonical.ts'
 import { data, joined, label, sentence } from '../../base/text/localizableText.ts'
 import { type Line, linesView, plain, toned, type View } from '../../base/views/view.ts'
 import { leadersOf, pictureOf } from '../../draw/clusterView.ts'
+import { fullLabel } from '../../draw/labels.ts'
 import { bodyText } from '../../world/choice.ts'
 import type { StepRecord } from '../../world/draft.ts'
 import { findLeader } from '../nodeNames.ts'
@@ -12,7 +13,6 @@ import { explainWait } from '../verbs/describeCall.ts'
 import { listCauses } from './causes.ts'
 import { drawRows, MAX_ROWS } from './eventRows.ts'
 import { listEvents, sortByRarity } from './events.ts'
-import { listRequestWords } from './formatBody.ts'
 import { drawReply, findAnswered } from './outcomeRows.ts'
 
 /** `word` is the learner's name for the role. Only a `leader` has terms. */
@@ -58,14 +58,14 @@ export function showCause(run: Run, node: string | undefined, from: number): Vie
       ),
     )
   if (step.choice.kind === 'request') {
-    const request = listRequestWords(step.choice.body).join(' ')
+    const request = fullLabel(run.model, step.choice.body)
     const isInFlight = run.worlds.at(-1)!.wire.some(({ id }) => id === step.sent[0]?.id)
     const reason = isInFlight ? sentence`it is still in flight` : explainWait(run, index)
     return linesView(plain(sentence`${request} has no reply yet: ${reason}.`))
   }
   const operation = findAnswered(run, step)
   const ending = [
-    ...(operation === undefined ? [] : [drawReply(step, operation, null)]),
+    ...(operation === undefined ? [] : [drawReply(run.model, step, operation, null)]),
     ...(node === undefined ? [] : drawPresent(run, node, index)),
   ]
   const causes = listCauses(moments, index)

@@ -3,7 +3,7 @@ import type { RunEvent } from './runEvent.ts'
 
 /** Identifies what happened, apart from who took part and when. */
 export function identifyEvent({ kind, isInFlight, bodies, says }: RunEvent): string {
-  return `${kind} ${isInFlight} ${bodies.join(';')} ${says?.text}`
+  return `${kind} ${isInFlight} ${bodies.map(({ parts }) => parts).join(';')} ${says?.text}`
 }
 
 /** A merged event takes the place of its first part. So does an event that only repeats it, such as a retry. */
@@ -56,14 +56,17 @@ function identifyRepeat(event: RunEvent): string {
   return `${identifyEvent(event)} ${event.from} ${event.to} ${event.lostTo}`
 }
 
-/** The result has the time of the first event, and the words on which both agree. */
+/** The result has the time of the first event, and the parts on which both agree. */
 function combineEvents(first: RunEvent, second: RunEvent): RunEvent {
   return {
     ...first,
     from: unite(first.from, second.from),
     to: unite(first.to, second.to),
     lostTo: unite(first.lostTo, second.lostTo),
-    bodies: first.bodies.map((words, i) => words.filter((word) => second.bodies[i]!.includes(word))),
+    bodies: first.bodies.map((body, i) => ({
+      ...body,
+      parts: body.parts.filter((part) => second.bodies[i]!.parts.includes(part)),
+    })),
   }
 }
 

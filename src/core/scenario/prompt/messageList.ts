@@ -1,13 +1,15 @@
 /** Lists the messages in flight, as a menu or as offers. */
+
+import { fitParts, joinParts } from '../../base/label.ts'
 import { data, sentence } from '../../base/text/localizableText.ts'
 import { linesView, plain, type TableCell, toned, type View } from '../../base/views/view.ts'
+import { listLabelParts } from '../../draw/labels.ts'
 import { apply } from '../../world/apply.ts'
 import { parcelOf } from '../../world/choice.ts'
 import type { Envelope } from '../../world/world.ts'
 import { writeSelector } from '../commands/selectMessages.ts'
 import type { Offer } from '../problem.ts'
 import type { Run, Session } from '../session.ts'
-import { fitWords, listMessageWords } from './formatBody.ts'
 
 export const MESSAGE_COMMANDS = ['deliver', 'drop', 'dup', 'delay']
 
@@ -52,5 +54,5 @@ function listInOrder({ worlds }: Run): Envelope[] {
 }
 
 function formatMessage({ model }: Run, { body }: Envelope): string {
-  return fitWords(listMessageWords(model, body), MAX_BODY_LENGTH)
+  return joinParts(fitParts(listLabelParts(model, body), MAX_BODY_LENGTH))
 }

@@ -2,8 +2,9 @@
 
 import { catchError } from '../../base/errors.ts'
 import type { Operation } from '../../base/operation.ts'
-import { data, prose, sentence } from '../../base/text/localizableText.ts'
+import { data, joined, prose, sentence } from '../../base/text/localizableText.ts'
 import { type Line, plain, toned } from '../../base/views/view.ts'
+import { fullLabel, markLabel } from '../../draw/labels.ts'
 import { HistoryProblem } from '../../history/history.ts'
 import type { Body } from '../../node/node.ts'
 import { dueInOrder } from '../../run/due.ts'
@@ -15,7 +16,6 @@ import { defaultProperties } from '../../world/protocol.ts'
 import type { World } from '../../world/world.ts'
 import { listUnpromised } from '../faultModel.ts'
 import type { Run } from '../session.ts'
-import { listReplyWords, listRequestWords } from './formatBody.ts'
 
 /** Returns the operation that a step has answered, if it delivered a reply to a client. */
 export function findAnswered(
@@ -29,19 +29,21 @@ export function findAnswered(
 
 /** `sentUs` is the time of the request if the same line has sent it. Otherwise the row repeats the request. */
 export function drawReply(
+  model: Model,
   { envelope, timeUs }: StepRecord,
   operation: Operation,
   sentUs: number | null,
 ): Line {
   const { from, body } = envelope!
-  const request = listRequestWords(operation.request as Body).join(' ')
+  const request = fullLabel(model, operation.request as Body)
   const origin =
     sentUs === null
       ? sentence`from ${from}, for ${request}`
       : sentence`from ${from}, after ${Math.round((timeUs - sentUs) / 1000)} ms`
   const detail = [...plain('  '), ...toned('dim', origin)]
-  if (body.type !== 'error') return [...toned('good', data(`✓ ${listReplyWords(body).join(' ')}`)), ...detail]
-  const reason = typeof body['text'] === 'string' ? prose(body['text']) : data(listReplyWords(body).join(' '))
+  if (body.type !== 'error')
+    return [...toned('good', joined(['✓', markLabel(fullLabel(model, body))], ' ')), ...detail]
+  const reason = typeof body['text'] === 'string' ? prose(body['text']) : data(`code ${body['code']}`)
   const error = operation.outcome === 'fail' ? sentence`✗ error: ${reason}` : sentence`? error: ${reason}`
   return [...toned('warn', error), ...detail]
 }

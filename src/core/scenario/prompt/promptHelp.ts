@@ -1,6 +1,7 @@
 /** Explains the words that a cluster adds to the language: its verbs and its properties. */
 import { data, prose, sentence } from '../../base/text/localizableText.ts'
 import { type Line, linesView, plain, toned, type View } from '../../base/views/view.ts'
+import { formatValue } from '../../draw/labels.ts'
 import type { Session } from '../session.ts'
 import {
   findVerb,
@@ -12,7 +13,6 @@ import {
   writeUsage,
 } from '../verbs/verbs.ts'
 import { countRows, MAX_ROWS } from './eventRows.ts'
-import { formatValue } from './formatBody.ts'
 
 /** Lists the verbs, or says how a protocol without any starts. */
 export function drawVerbs(session: Session): Line[] {

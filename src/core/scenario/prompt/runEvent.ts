@@ -2,6 +2,16 @@
 import type { LocalizableText } from '../../base/text/localizableText.ts'
 import type { StepRecord } from '../../world/draft.ts'
 
+export interface LabeledBody {
+  /** What it has in common with similar ones: a message's name, or an output's type. */
+  readonly kind: string
+  readonly type: string
+  /** The name and the parts of its label. */
+  readonly parts: readonly string[]
+  /** An output is translated, unlike a message. */
+  readonly says?: LocalizableText
+}
+
 export interface RunEvent {
   /** A `request` goes from a client to a node. Replies to clients aren't events, because they get their own rows. */
   readonly kind: 'request' | 'message' | 'output' | 'timer' | 'fault'
@@ -15,8 +25,8 @@ export interface RunEvent {
   /** The receivers that didn't get it. */
   readonly lostTo: readonly string[]
   readonly isInFlight: boolean
-  /** The words of a message, or of each of one step's outputs. */
-  readonly bodies: readonly (readonly string[])[]
+  /** A message, or each of one step's outputs. */
+  readonly bodies: readonly LabeledBody[]
   /** The description of a timer or a fault. Other events have none. */
   readonly says: LocalizableText | null
   /** The first step that it stands for. A message in flight belongs to the step that sent it. */

@@ -4,13 +4,13 @@ import { data, joined, label, sentence } from '../../base/text/localizableText.t
 import { ellipsize } from '../../base/text/text.ts'
 import { linesView, plain, toned, type View } from '../../base/views/view.ts'
 import { pictureOf } from '../../draw/clusterView.ts'
+import { formatValue } from '../../draw/labels.ts'
 import { diskFacts, memoryFacts, type StateFact } from '../../draw/state.ts'
 import { withoutHiddenFields } from '../../node/hiddenField.ts'
 import type { Model } from '../../world/model.ts'
 import type { World } from '../../world/world.ts'
 import { findNode } from '../nodeNames.ts'
 import type { Run } from '../session.ts'
-import { formatValue } from './formatBody.ts'
 
 const MAX_VALUE_LENGTH = 200
 

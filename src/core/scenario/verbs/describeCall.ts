@@ -3,6 +3,7 @@ import { canonicalText, type Json } from '../../base/canonical.ts'
 import { type LocalizableText, label, sentence } from '../../base/text/localizableText.ts'
 import { type Line, toned } from '../../base/views/view.ts'
 import { pictureOf } from '../../draw/clusterView.ts'
+import { formatValue } from '../../draw/labels.ts'
 import { disturbs } from '../../world/choiceKinds.ts'
 import type { StepRecord } from '../../world/draft.ts'
 import { isCut } from '../../world/faults/links.ts'
@@ -11,7 +12,6 @@ import { listCauses, listEffects } from '../prompt/causes.ts'
 import { drawReplies } from '../prompt/describeSteps.ts'
 import { chooseRows, countRows, drawRows, MAX_ROWS } from '../prompt/eventRows.ts'
 import { listEvents, sortByRarity } from '../prompt/events.ts'
-import { formatValue } from '../prompt/formatBody.ts'
 import { drawAlarm, drawReply, findAnswered } from '../prompt/outcomeRows.ts'
 import type { RunEvent } from '../prompt/runEvent.ts'
 import type { Run } from '../session.ts'
@@ -29,7 +29,10 @@ interface CallEnding {
 export function describeEnding(run: Run, call: Call, plan: CallOutcome): CallEnding {
   const { sentAt, request, operation } = findCall(run)
   const ending = operation
-    ? [drawReply(run.moments.at(-1)!, operation, request.sentUs), ...explainOtherValue(run, call, request)]
+    ? [
+        drawReply(run.model, run.moments.at(-1)!, operation, request.sentUs),
+        ...explainOtherValue(run, call, request),
+      ]
     : [describeStall(run, sentAt, call, plan)]
   const notices = [
     ...(plan.setting === null

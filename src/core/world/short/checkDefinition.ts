@@ -35,7 +35,6 @@ export const PROTOCOL_FIELDS = Object.keys({
   refusals: 0,
   unchanged: 0,
   label: 0,
-  longLabel: 0,
   view: 0,
   pictures: 0,
 } satisfies Record<keyof ProtocolDefinition, 0>)

@@ -19,7 +19,7 @@ import { buildWalkthrough } from '../../../library/kit/failure/walkthrough.ts'
 import { withLogs } from '../../../library/kit/failure/walkthroughLogs.ts'
 import { wrongStep } from '../../../library/kit/failure/wrongStep.ts'
 import { survivedRun } from '../../../library/kit/survivedRun.ts'
-import { programOf, storyOf, withSafeLabels } from '../../../library/kit/trace.ts'
+import { programOf, storyOf } from '../../../library/kit/trace.ts'
 import { chooseAdvice, type Findings } from '../report/chooseAdvice.ts'
 import { dependsOnOrder } from './dependsOnOrder.ts'
 import { findMisreadField } from './misreadField.ts'
@@ -102,7 +102,7 @@ function evidenceOf({ effort, randomRun, latestRun }: CheckRun): Pick<CheckOutco
   return {
     effort,
     ...(shown && {
-      survived: survivedRun({ ...shown, model: withSafeLabels(shown.model) }, shown === randomRun),
+      survived: survivedRun({ ...shown, model: shown.model }, shown === randomRun),
     }),
   }
 }

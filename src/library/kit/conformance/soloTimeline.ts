@@ -6,12 +6,12 @@
 import { canonicalText } from '../../../core/base/canonical.ts'
 import { data, type LocalizableText, sentence } from '../../../core/base/text/localizableText.ts'
 import type { Mark, TimelineRow, TimelineView } from '../../../core/base/views/view.ts'
-import { labelOf } from '../../../core/draw/labels.ts'
+import { fullLabel } from '../../../core/draw/labels.ts'
 import { listStepEvents, type StepEvent } from '../../../core/draw/stepEvents.ts'
 import { NO_LABEL, timeLabel } from '../../../core/draw/timeline/rowLabels.ts'
 import type { Body } from '../../../core/node/node.ts'
 import { begin } from '../../../core/world/apply.ts'
-import { bodyText, type Choice } from '../../../core/world/choice.ts'
+import type { Choice } from '../../../core/world/choice.ts'
 import type { StepRecord } from '../../../core/world/draft.ts'
 import type { Model } from '../../../core/world/model.ts'
 import { choiceSentence } from '../../../core/world/stepWording.ts'
@@ -49,7 +49,7 @@ export function soloTimeline(model: Model, solo: Solo, steps: readonly StepRecor
 function causeOf(model: Model, solo: Solo, choice: Choice): What[] {
   switch (choice.kind) {
     case 'deliver':
-      return arrow(solo, choice.parcel.from, textOf(model, choice.parcel.body), 'received')
+      return arrow(solo, choice.parcel.from, fullLabel(model, choice.parcel.body), 'received')
     case 'fire':
       return [mark(solo, 'timer', choice.timer)]
     case 'restart':
@@ -80,13 +80,13 @@ function effectsOf(model: Model, solo: Solo, record: StepRecord): Row[] {
     if (one.kind === 'logged') return [mark(solo, 'log', one.text)]
     if (one.kind === 'threw') return [mark(solo, 'throw', one.text)]
     if (one.kind === 'reported') {
-      const text = textOf(model, one.body)
+      const text = fullLabel(model, one.body)
       return [...(text === '' ? [] : [mark(solo, 'output', text)]), ...flagOf(one.body, [null])]
     }
     if (one.kind !== 'sent' || one.receivers.length === 0) return []
     const { body } = one.message
     return [
-      ...arrow(solo, one.receivers.join(' '), textOf(model, body), 'sent'),
+      ...arrow(solo, one.receivers.join(' '), fullLabel(model, body), 'sent'),
       ...flagOf(body, one.receivers),
     ]
   }
@@ -120,8 +120,4 @@ function arrow(solo: Solo, peer: string, message: string, fate: 'received' | 'se
 
 function mark({ self }: Solo, kind: Mark, text: string): What & { kind: 'mark' } {
   return { kind: 'mark', lane: self, mark: kind, text }
-}
-
-function textOf(model: Model, body: Body): string {
-  return model.protocol.label === undefined ? bodyText(body) : labelOf(model, body)
 }

@@ -3,6 +3,7 @@
  * monitor that compares the node's inputs and outputs with the rules.
  */
 import type { Json } from '../../../core/base/canonical.ts'
+import type { Label } from '../../../core/base/label.ts'
 import type { AnyNode, Body, DiskImage, Message, OperationId } from '../../../core/node/node.ts'
 import type { DiskMode } from '../../../core/world/disk.ts'
 import type { TaskRule } from '../failure/checkFailure.ts'
@@ -58,7 +59,7 @@ export interface Specification<
   /** The total number of handler calls in the random runs. Default: 10,000. */
   readonly calls?: number
   /** Formats a message or output for the timeline. The default lists all its fields. */
-  label?(body: Body): string
+  label?(body: Body): Label
   /**
    * Creates the environment and monitor of one run. List the simplest value first in every call of
    * `random.choose`, because shrinking moves toward the first value.

@@ -64,8 +64,8 @@ function requestLabels(model: Model, steps: readonly StepRecord[]): (Localizable
     if (op === null || from !== op.client || typeof body?.['seq'] !== 'number') return null
     if (isArrow) return arrows.get(canonicalText({ ...op })) ?? null
     if (choice.kind !== 'request' || choice.client in model.nodes) return null
-    const [request, label, number] = [canonicalText([from, body]), labelOf(model, body), `#${body['seq']}`]
-    const numbered = label.includes(number) ? label : `${label} ${number}`
+    const [request, label, number] = [canonicalText([from, body]), labelOf(model, body), `seq ${body['seq']}`]
+    const numbered = label.replace('=', ' ').includes(number) ? label : `${label} (${number})`
     const isRetry = requests.has(request)
     requests.add(request)
     arrows.set(canonicalText({ ...op }), isRetry ? sentence`${number} again` : data(numbered))

@@ -3,8 +3,7 @@
  * details.
  */
 import { inEnglish } from '../../../core/base/text/language.ts'
-import { lineText } from '../../../core/base/views/view.ts'
-import { paintTimeline } from '../../../core/draw/paint/paintTimeline.ts'
+import { viewText } from '../../../core/draw/text.ts'
 import { storyOf } from '../trace.ts'
 import type { CheckFailure } from './checkFailure.ts'
 
@@ -13,6 +12,5 @@ export function failureText({ happened, why, story }: CheckFailure): string {
   const reason = why === undefined ? happened : `${happened}\n${why}`
   if (story === undefined || story.trace.length === 0) return reason
   const { picture, token } = storyOf(story.model, story.trace, story.model.protocol.name)
-  const lines = inEnglish(() => paintTimeline(picture, 80)).map(({ line }) => lineText(line).trimEnd())
-  return `${reason}\n\n${lines.join('\n')}\n\nplay it again: byHand(model, '${token}')\n`
+  return `${reason}\n\n${inEnglish(() => viewText(picture))}\n\nplay it again: byHand(model, '${token}')\n`
 }

@@ -18,7 +18,7 @@ import type { Model } from '../../../core/world/model.ts'
 import { sameTimer } from '../../../core/world/timers.ts'
 import type { Timer, World } from '../../../core/world/world.ts'
 import { soloIn } from '../conformance/soloModel.ts'
-import { type HandlerCall, type ReplayedTrace, scriptedNodes, withSafeLabels } from '../trace.ts'
+import { type HandlerCall, type ReplayedTrace, scriptedNodes } from '../trace.ts'
 import { REACH } from './listSteps.ts'
 import { partsOf, readable, type StateChange, stateChanges } from './readableState.ts'
 import type { Effect, WrongStep } from './wrongStep.ts'
@@ -101,7 +101,7 @@ export function buildWalkthrough(model: Model, replayed: ReplayedTrace, wrong: W
         .slice(0, MAX_ITEMS)
         .map(([field, value]) => shorten(`${field} ${readable(value)}`)),
       did: [
-        ...stepsOf(withSafeLabels(model), [record])[0]!.did,
+        ...stepsOf(model, [record])[0]!.did,
         ...(record.threw ? [sentence`throws an error`] : []),
         ...(after === undefined
           ? []
@@ -124,7 +124,7 @@ export function buildWalkthrough(model: Model, replayed: ReplayedTrace, wrong: W
     .map(({ from, to, id, body }) => ({
       from,
       to,
-      text: shorten(labelOf(withSafeLabels(model), body)),
+      text: shorten(labelOf(model, body)),
       sent: sendingStep(moments, id),
     }))
   return {
