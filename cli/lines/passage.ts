@@ -2,8 +2,8 @@
 
 import { type Line, plain, type View } from '../../src/core/base/views/view.ts'
 import { wrapTimeline } from '../../src/core/draw/paint/wrapTimeline.ts'
+import { timelineFrame } from '../../src/core/draw/spaceTime/text/laneFrame.ts'
 import { renderView } from '../../src/core/draw/text.ts'
-import { withEarlierSends } from '../../src/core/draw/timeline/earlierSends.ts'
 import { forScreen } from '../../src/core/draw/timeline/forScreen.ts'
 
 /**
@@ -40,10 +40,12 @@ export function viewPassage(whole: View, width: number): Passage {
     return passageOf(...view.views.flatMap((part, i) => [i > 0 ? [plain('')] : [], viewPassage(part, width)]))
   if (view.kind === 'verdict' && view.picture !== null)
     return viewPassage({ kind: 'stack', views: [{ ...view, picture: null }, view.picture] }, width)
-  const lines = renderView(view.kind === 'timeline' ? withEarlierSends(view) : view, { width })
+  const lines = renderView(view, { width })
   if (view.kind !== 'timeline' || view.rows.length === 0) return { lines }
   return {
     lines,
-    headings: [{ at: 0, count: lines.length - wrapTimeline(view, width).rows.length, end: lines.length }],
+    headings: [
+      { at: 0, count: timelineFrame(wrapTimeline(view, width), width).headings.length, end: lines.length },
+    ],
   }
 }

@@ -254,7 +254,7 @@ function withoutCaret(what: RowEvent): RowEvent {
 
 /** Adds that a message was sent earlier than its row suggests, unless that would cost a part of its label. */
 function remarked(what: RowEvent, width: number): string {
-  const text = withSendRemark(what)
+  const text = what.kind === 'message' && what.isSentEarlier ? withSendRemark(what.text) : what.text
   return textWidth(text) <= width ? text : what.text
 }
 
@@ -271,7 +271,8 @@ interface FittedText {
 }
 
 function cutText(text: string, width: number): FittedText {
-  return { head: lineText(cutLine(plain(text), width)), rest: '' }
+  if (textWidth(text) <= width) return { head: text, rest: '' }
+  return { head: `${splitText(text, width - 1).head}…`, rest: '' }
 }
 
 function splitText(text: string, width: number): FittedText {

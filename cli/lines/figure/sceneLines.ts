@@ -22,14 +22,13 @@ export function toneOf(hue: Hue): Tone {
   return termTone(Number(hue.slice(1)) + 1)
 }
 
-/** Returns a node's status and term, such as `leader T2`. */
+/** Returns a node's status and term, such as `leader (term 2)`. */
 function statusOf({ mood, status, term, hue }: SceneNode): Line {
   const { tone, word: fixed } = LOOKS[mood]
   const word = fixed === undefined ? status : sayLabel(fixed)
   const own = cell(mood === 'plain' ? toneOf(hue) : tone, word)
   if (term === null) return own
-  const space = word === '' ? '' : ' '
-  return [...own, ...cell(termTone(term.number), space + term.text)]
+  return [...own, ...cell(termTone(term.number), word === '' ? term.text : ` (${term.text})`)]
 }
 
 /** Returns a heading and one cell per node for each column in which a node has a value. */
@@ -150,10 +149,12 @@ function carriedLog({ carries }: SceneMessage): LogRow {
   return { mood: 'plain', log: [...expected, ...entries], logStart: start - expected.length, isExcerpt: true }
 }
 
+const MAX_MESSAGE_WIDTH = 64
+
 function messageLine({ from, to, label, fate }: SceneMessage): Line {
   return fate === 'arrives'
-    ? cell('accent', `${from}→${to} ${label}`, 28)
-    : cell('fault', `${from}→${to} ${label} ✗`, 28)
+    ? cell('accent', `${from}→${to} ${label}`, MAX_MESSAGE_WIDTH)
+    : cell('fault', `${from}→${to} ${label} ✗`, MAX_MESSAGE_WIDTH)
 }
 
 /** Renders the faulty links and the messages in flight, in at most one line each. */
@@ -167,8 +168,16 @@ export function networkLines(scene: Scene, picture: FigurePicture, width: number
   ]
   if (faults.length > 0) lines.push(cell('fault', faults.join(' · ')))
   if (flying.length > 0) {
-    const messages = flying.flatMap((message) => [...plain('  '), ...messageLine(message)])
-    lines.push([...toned('dim', t('in flight')), ...messages])
+    const title = toned('dim', t('in flight'))
+    const messages = flying.map((message) => [...plain('  '), ...messageLine(message)])
+    const join = (count: number): Line => [
+      ...title,
+      ...messages.slice(0, count).flat(),
+      ...(count < messages.length ? toned('dim', '  …') : []),
+    ]
+    let count = messages.length
+    while (count > 1 && lineWidth(join(count)) > width) count--
+    lines.push(join(count))
   }
   return lines.map((line) => cutLine(line, width))
 }

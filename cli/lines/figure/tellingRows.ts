@@ -32,9 +32,14 @@ export function tellingRows<Row extends { readonly row: DiagramRow }>(
     const isKey = weight > WEIGHTS.detail && (step === rest || step === decided)
     return isKey ? weight + KEY_STEP_WEIGHT : weight
   }
-  const weights = rows.map(weigh)
+  const weights: number[] = []
+  // A label's second row goes just before its first.
+  for (const [i, one] of rows.entries())
+    weights.push(one.row.isContinuation ? (weights[i - 1] ?? 0) - 0.01 : weigh(one, i))
   const kept = [...rows.keys()].sort((a, b) => weights[a]! - weights[b]!).slice(rows.length - count)
-  return rows.filter((_, i) => kept.includes(i))
+  const isWhole = (i: number): boolean =>
+    kept.includes(i) && (!rows[i + 1]?.row.isContinuation || isWhole(i + 1))
+  return rows.filter((_, i) => isWhole(i))
 }
 
 function messageWeight(stroke: Stroke): number {

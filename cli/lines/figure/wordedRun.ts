@@ -4,7 +4,6 @@ import { currentLanguage, sayPicture, sayScene, sayView, t } from '../../../src/
 import { data, type LocalizableText } from '../../../src/core/base/text/localizableText.ts'
 import type { FigureRun } from '../../../src/core/base/views/figure.ts'
 import type { Note } from '../../../src/core/base/views/spaceTime.ts'
-import { termName } from '../../../src/core/draw/shown/variableRows.ts'
 import { saySpaceTime } from '../../../src/core/draw/spaceTime/spaceTimeWords.ts'
 
 /** The time that a few messages take. */
@@ -33,38 +32,18 @@ export function translated(run: FigureRun): FigureRun {
 
 const spellings = new WeakMap<FigureRun, FigureRun>()
 
-/** Writes `T3` as `(term 3)`, `put_ok` as `put ok`, and `a✓ b✓` as `a b (committed)`. Like `translated`, it returns the same object each time. */
+/** Writes `a✓ b✓` as `a b (committed)`. Like `translated`, it returns the same object each time. */
 export function spelledOut(recorded: FigureRun): FigureRun {
   const run = translated(recorded)
   return spellings.getOrInsertComputed(run, () => spellOut(run))
 }
 
 function spellOut(run: FigureRun): FigureRun {
-  const terms = run.scenes.flatMap(({ nodes }) => nodes.flatMap(({ term }) => term ?? []))
-  const letter = terms[0]?.letter ?? 'T'
-  // Without terms, `T1` would be the name of a transaction.
-  const spellTerm = (text: string): string =>
-    terms.length === 0 ? text : text.replace(new RegExp(`\\b${letter}(\\d+)$`), `(${termName(letter)} $1)`)
   const spell = ({ text }: LocalizableText): LocalizableText =>
-    data(
-      spellTerm(text)
-        .replace(/✓(?!.*✓)/, ` (${t('committed')})`)
-        .replaceAll('✓', ''),
-    )
-  const scenes = run.scenes.map((scene) => ({
-    ...scene,
-    isSpelledOut: true,
-    nodes: scene.nodes.map(({ term, ...node }) => ({
-      ...node,
-      term: term && { ...term, text: spellTerm(term.text) },
-    })),
-  }))
+    data(text.replace(/✓(?!.*✓)/, ` (${t('committed')})`).replaceAll('✓', ''))
+  const scenes = run.scenes.map((scene) => ({ ...scene, isSpelledOut: true }))
   const spaceTime = run.spaceTime && {
     ...run.spaceTime,
-    arrows: run.spaceTime.arrows.map((arrow) => ({
-      ...arrow,
-      label: data(spellTerm(arrow.label.text).replace(/_ok\b/, ' ok')),
-    })),
     notes: run.spaceTime.notes.map((note) =>
       note.kind === 'value' ? { ...note, label: spell(note.label) } : withRoundedWait(note),
     ),

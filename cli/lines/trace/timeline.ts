@@ -2,9 +2,8 @@
 
 import { tn } from '../../../src/core/base/text/language.ts'
 import type { Line, TimelineRow, TimelineView } from '../../../src/core/base/views/view.ts'
-import { paintTimeline } from '../../../src/core/draw/paint/paintTimeline.ts'
+import { drawTimeline } from '../../../src/core/draw/spaceTime/text/timelineLines.ts'
 import type { StepSummary } from '../../../src/core/draw/steps.ts'
-import { withEarlierSends } from '../../../src/core/draw/timeline/earlierSends.ts'
 import { withEffectRows } from '../../../src/core/draw/timeline/effectRows.ts'
 import { withPicks } from '../../../src/core/draw/timeline/forScreen.ts'
 import { timeLabel } from '../../../src/core/draw/timeline/rowLabels.ts'
@@ -87,19 +86,19 @@ export function timeRows(
 ): TimeRow[] {
   const shown = steps.map((step) => isShown(step, filter))
   const isHidden = ({ step }: { readonly step: number }): boolean => step >= 0 && shown[step] === false
-  const painted = paintTimeline(
-    shownPicture(withPicks(withEarlierSends(picture)), steps, filter),
-    width,
+  const hasRails = shown.every(Boolean)
+  const { headings, lines } = drawTimeline(shownPicture(withPicks(picture), steps, filter), width, {
     ascii,
-  )
-  const visible: TimeRow[] = []
+    hasRails,
+  })
+  const visible: TimeRow[] = headings.map((line) => ({ step: -1, line }))
   let next = 0
   const foldUpTo = (step: number): void => {
     const hidden = shown.slice(next, step).filter((isOne) => !isOne).length
     if (hidden > 0) visible.push(foldRow(hidden, step - 1))
     next = Math.max(next, step)
   }
-  for (const row of painted) {
+  for (const row of lines) {
     if (isHidden(row)) continue
     foldUpTo(row.step)
     visible.push(row)

@@ -11,9 +11,8 @@ import {
   toned,
   type View,
 } from '../../../src/core/base/views/view.ts'
-import { paintTimeline } from '../../../src/core/draw/paint/paintTimeline.ts'
+import { drawTimeline } from '../../../src/core/draw/spaceTime/text/timelineLines.ts'
 import { renderView } from '../../../src/core/draw/text.ts'
-import { withEarlierSends } from '../../../src/core/draw/timeline/earlierSends.ts'
 import { withPicks } from '../../../src/core/draw/timeline/forScreen.ts'
 import { lateSteps } from '../../../src/core/draw/timeline/lateSteps.ts'
 import { cutLine } from '../../../src/core/draw/wrap.ts'
@@ -54,24 +53,31 @@ export function tracePicture(whole: View, options: DiagramOptions): Line[] {
   const { wrongStep, pinned = [], aloud, ascii, rows } = options
   if (whole.kind !== 'timeline') return renderView(whole, { width: options.width, ascii, sentences: aloud })
   const kept = new Set([...lateSteps(whole.rows), ...pinned.map((step) => step - 1)])
-  const view = withoutRepeats(withPicks(withEarlierSends(whole)), new Set([...kept, (wrongStep ?? 0) - 1]))
+  const view = withoutRepeats(withPicks(whole), new Set([...kept, (wrongStep ?? 0) - 1]))
   const wrong = aloud ? -1 : view.rows.findIndex(({ step }) => step + 1 === wrongStep)
   const width = options.width - (wrong < 0 ? 0 : 2)
   if (aloud || (rows === undefined && wrong < 0)) return renderView(view, { width, ascii, sentences: aloud })
   const maxLanes = Math.max(MAX_LANES, Math.floor(width / MIN_LANE_WIDTH))
-  const headings = paintTimeline(view, width, ascii).length - view.rows.length
-  const maxRows = Math.max(MIN_ROWS, rows ?? Number.POSITIVE_INFINITY) - headings
-  const isShown = shownRows(view, kept, wrong, maxRows, maxLanes)
+  const draw = (shown: TimelineView): ReturnType<typeof drawTimeline> =>
+    drawTimeline(shown, width, { ascii, hasRails: false })
+  const complete = draw(view)
+  const maxRows = Math.max(MIN_ROWS, rows ?? Number.POSITIVE_INFINITY) - complete.headings.length
+  const heights = Array.from(
+    Map.groupBy(complete.lines, ({ source }) => source).values(),
+    ({ length }) => length,
+  )
+  const isShown = shownRows(view, heights, kept, wrong, maxRows, maxLanes)
   const isWhole = isShown.every(Boolean) && view.lanes.length <= maxLanes
-  const painted = paintTimeline(isWhole ? view : withoutIdle(view, isShown), width, ascii)
-  const top = painted.length - view.rows.length
+  const { headings, lines } = isWhole ? complete : draw(withoutIdle(view, isShown))
+  const bySource = Map.groupBy(lines, ({ source }) => source)
   const indent = (line: Line): Line => (wrong < 0 ? line : [...plain('  '), ...line])
   return [
-    ...painted.slice(0, top).map(({ line }) => indent(line)),
+    ...headings.map(indent),
     ...view.rows.flatMap((_, i): Line[] => {
-      const { line } = painted[top + i]!
-      if (i === wrong) return [toned('bad', `${ascii ? '>' : '▶'} ${lineText(line)}`)]
-      if (isShown[i]) return [indent(line)]
+      const own = bySource.get(i)!
+      if (i === wrong)
+        return own.map(({ line }, k) => toned('bad', `${k > 0 ? ' ' : ascii ? '>' : '▶'} ${lineText(line)}`))
+      if (isShown[i]) return own.map(({ line }) => indent(line))
       if (isShown[i - 1] === false) return []
       return [indent(cutLine(foldedLine(view.rows.slice(i, isShown.indexOf(true, i))), width))]
     }),
@@ -84,6 +90,7 @@ export function tracePicture(whole: View, options: DiagramOptions): Line[] {
  */
 function shownRows(
   view: TimelineView,
+  heights: readonly number[],
   kept: ReadonlySet<number>,
   wrong: number,
   maxRows: number,
@@ -94,8 +101,8 @@ function shownRows(
   const isPinned = rows.map(({ step }, i) => kept.has(step) || ends.includes(i))
   const within = (from: number, to: number) => isPinned.map((pinned, i) => pinned || (from <= i && i < to))
   const fits = (isShown: readonly boolean[]): boolean =>
-    isShown.filter((shown, i) => shown || isShown[i - 1] !== false).length <= maxRows &&
-    withoutIdle(view, isShown).lanes.length <= maxLanes
+    isShown.reduce((sum, shown, i) => sum + (shown ? heights[i]! : Number(isShown[i - 1] !== false)), 0) <=
+      maxRows && withoutIdle(view, isShown).lanes.length <= maxLanes
   const afterWrong =
     wrong < 0 ? rows.length : rows.findLastIndex(({ step }) => step === rows[wrong]!.step) + 1
   let to = Math.min(rows.length, afterWrong + MAX_LATER_ROWS)

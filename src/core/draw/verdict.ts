@@ -1,14 +1,16 @@
 /** Builds the view of a verdict, including the timeline of its counterexample. */
 
-import { counted, data, type LocalizableText, prose, sentence } from '../base/text/localizableText.ts'
+import { counted, data, type LocalizableText, listed, prose, sentence } from '../base/text/localizableText.ts'
 import { boundSentence, type Verdict } from '../base/verdict.ts'
-import type { TimelineView, VerdictView } from '../base/views/view.ts'
+import type { TimelineRow, TimelineView, VerdictView } from '../base/views/view.ts'
+import { findNeededMessages } from '../run/neededMessages.ts'
 import { replay } from '../run/replay.ts'
 import { begin } from '../world/apply.ts'
 import type { Choice } from '../world/choice.ts'
 import type { StepRecord } from '../world/draft.ts'
 import type { Model } from '../world/model.ts'
 import type { World } from '../world/world.ts'
+import { labelOf, messageLabel } from './labels.ts'
 import { timelineOf } from './timeline/timeline.ts'
 
 /** Precedes the limit in the headline of a search that gave up. */
@@ -73,7 +75,25 @@ function counterexampleTimeline(
 ): TimelineView {
   const { moments, worlds } = replay(model, from, verdict.trace)
   const last = worlds.at(-1)!
-  return timelineOf(model, moments, { labels: 'step', last, doubts: doubts(model, last, verdict.property) })
+  const view = timelineOf(model, moments, { labels: 'step', doubts: doubts(model, last, verdict.property) })
+  const broadcasts = Map.groupBy(
+    findNeededMessages(model, { worlds, moments }),
+    ({ message, sentAt }) => `${sentAt} ${message.from} ${labelOf(model, message.body)}`,
+  )
+  const needed = Array.from(broadcasts.values(), (copies): TimelineRow => {
+    const { message, sentAt } = copies[0]!
+    const text = sentence`in flight to ${listed(copies.map((one) => one.message.to))}: ${messageLabel(model, message.body)}`
+    return {
+      label: '',
+      step: Math.max(0, sentAt - 1),
+      what: { kind: 'mark', lane: message.from, mark: 'doubt', ...text },
+    }
+  })
+  const rows = [...view.rows, ...needed].sort((a, b) => a.step - b.step)
+  const senders = needed.flatMap(({ what }) =>
+    what.kind === 'mark' && !view.lanes.includes(what.lane) ? what.lane : [],
+  )
+  return { ...view, lanes: [...new Set(senders), ...view.lanes], rows }
 }
 
 /**

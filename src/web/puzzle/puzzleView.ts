@@ -47,7 +47,6 @@ export class PuzzleView {
   /** The status and the list of steps say the same in words. */
   private readonly diagram = el('div', { className: 'sd', ariaHidden: 'true' })
   private readonly status = el('div', { className: 'pz-status', role: 'status' }, t('Loading…'))
-  private readonly legend = el('small', { className: 'pz-legend', hidden: true }, WORDS.terms)
   private readonly below = el('div', { className: 'pz-below', hidden: true, ariaHidden: 'true' }, WORDS.below)
   /** Watches the lowest move. Its root reaches far above the screen, so only a move below is outside. */
   private readonly lowest = new IntersectionObserver(
@@ -72,7 +71,6 @@ export class PuzzleView {
         'pz-game',
         el('div', 'pz-head', host.goal !== undefined && el('b', {}, host.goal), this.status),
         el('div', 'pz-board', this.diagram, this.cluster, this.below),
-        this.legend,
         el('div', 'pz-bar', this.hints, this.tools, this.sharing, this.lecture.tools),
       ),
       fold(WORDS.story, this.story),
@@ -126,7 +124,6 @@ export class PuzzleView {
     this.lowest.disconnect()
     if (lowest === undefined || done) this.below.hidden = true
     else this.lowest.observe(lowest)
-    this.legend.hidden = !scene.nodes.some(({ term }) => term)
     fill(
       this.status,
       el('p', {}, story.at(-1) ?? WORDS.instructions),

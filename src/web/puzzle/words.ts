@@ -6,7 +6,6 @@ export const WORDS = {
     'Tap a message to deliver it, or a timer to fire it. ✕ drops a message. You may also leave either waiting.',
   ),
   blocked: t('not possible now'),
-  terms: t('A mark such as T2 or V2 is the number of a term, view, ballot or epoch. Higher is newer.'),
   par: t('Par is the length of the shortest solution.'),
   more: t('More'),
   below: t('↓ More moves below'),

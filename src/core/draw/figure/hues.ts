@@ -31,5 +31,5 @@ export function nodeHue({ term, mood, values, records }: Omit<NodeState, 'expire
 }
 
 export function messageHue({ term, label }: Pick<LiveMessage, 'term' | 'label'>): Hue {
-  return term === null ? toneHue(valueTone(label)) : termHue(term)
+  return term === null ? toneHue(valueTone(label.split(' ', 1)[0]!)) : termHue(term)
 }

@@ -1,5 +1,6 @@
 /** Reduces a run at one step to the scene that is drawn, with a bound on every list and text. */
 
+import { DELETED_TEXT } from '../../base/emptyText.ts'
 import { attempt } from '../../base/errors.ts'
 import { type LocalizableText, shortened } from '../../base/text/localizableText.ts'
 import { ellipsize } from '../../base/text/text.ts'
@@ -23,7 +24,7 @@ import { chronicleAt, type Trace } from '../live/chronicle.ts'
 import { liveViewOf, withClocks } from '../live/liveViewOf.ts'
 import { messageHue, nodeHue, recordHue, textHue, toneHue } from './hues.ts'
 
-const MAX = { messages: 120, clients: 8, entries: 64, values: 12, name: 24, label: 32, value: 80 }
+const MAX = { messages: 120, clients: 8, entries: 64, values: 12, name: 24, label: 56, value: 80 }
 
 /** Pass a `view` to show a time between this step and the next. */
 export function sceneAt(trace: Trace, at: number, view: LiveView = liveViewOf(trace, at)): Scene {
@@ -89,7 +90,9 @@ function sceneNode(node: LiveNode): SceneNode {
 
 function recordValue(record: LiveRecord): SceneValue {
   const value = { column: record.key, isKey: true, hue: recordHue(record) }
-  return record.value === null ? { ...value, text: '†', isDeleted: true } : { ...value, text: record.value }
+  return record.value === null
+    ? { ...value, text: DELETED_TEXT, isDeleted: true }
+    : { ...value, text: record.value }
 }
 
 function clientsOf(model: Model, { clients }: World): SceneClient[] {

@@ -171,11 +171,11 @@ function forgottenBy(crashed: string, before: Scene): Fact[] {
 function statusChanges(old: SceneNode, { name, role, status, term }: SceneNode): Fact[] {
   const isNewTerm = term !== null && term.number !== old.term?.number
   if (status === old.status || status === '' || status === role)
-    return isNewTerm ? [fact(name, 'entersTerm', { term: term.text })] : []
+    return isNewTerm ? [fact(name, 'entersTerm', { term: label(term.text) })] : []
   const { isSituation, isParticiple, isOneWord } = statusGrammar(status)
   if (isSituation || isParticiple) return [fact(name, 'isNow', { status: label(status) })]
   if (term === null || !isOneWord) return [fact(name, 'becomes', { status: label(status) })]
-  return [fact(name, 'becomesIn', { status: label(status), term: term.text })]
+  return [fact(name, 'becomesIn', { status: label(status), term: label(term.text) })]
 }
 
 function logFacts(old: SceneNode, node: SceneNode): Fact[] {

@@ -39,7 +39,7 @@ export function spansPicture(run: RecordedRun, fromMs = 0, isPlayed = false): Sp
   }
   const lanes = [...new Set([...clients, ...model.cluster.names, 'network'])].map((name) => {
     const own = intervals.filter(({ lane }) => lane === name)
-    // An output such as "leader of T2" only repeats the span that it begins.
+    // An output such as "leader of term 2" only repeats the span that it begins.
     const news = outputs.filter(
       ({ node, at }) =>
         node === name && (at.step === wrong || !own.some(({ from }) => from.step === at.step)),

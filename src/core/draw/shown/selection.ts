@@ -1,9 +1,14 @@
 /** Matches the items of a `# Show:` comment with what a run has to show. */
+
+import { data, type LocalizableText } from '../../base/text/localizableText.ts'
 import type { AlgorithmLine } from '../../base/views/algorithm.ts'
 import type { FigurePicture, UnknownItem } from '../../base/views/figure.ts'
+import type { Body } from '../../node/node.ts'
+import type { Model } from '../../world/model.ts'
+import { messageLabel } from '../labels.ts'
 import type { Trace } from '../live/chronicle.ts'
 import { liveNodes } from '../live/liveNodes.ts'
-import { DISK, diskOf, memoryOf } from './variables.ts'
+import { DISK, diskOf, memoryOf, withFieldValues } from './variables.ts'
 
 export interface ShowItem {
   /** A variable or `log`, `status` or `clients`; or else `send` or `got`, if there are `types`. */
@@ -11,6 +16,8 @@ export interface ShowItem {
   readonly types: readonly string[]
   /** The nodes after `@`, if the variable is shown only for those. */
   readonly nodes?: readonly string[]
+  /** The words after `with`. The parts of a message's label that contain one are never dropped. */
+  readonly promoted?: readonly string[]
   /** The English name after `as`. */
   readonly heading: string | null
   /** The line of the lesson's file. */
@@ -27,8 +34,8 @@ export interface Selection {
   readonly hasClients: boolean
   /** The types of the messages that are drawn in flight. */
   readonly sent: readonly string[]
-  /** The author's name for a type of message, which replaces its label. */
-  readonly messageNames: ReadonlyMap<string, string>
+  /** The items that select them, which may also change their labels. */
+  readonly sends: readonly ShowItem[]
   /** The field of the state that holds each variable of the algorithm card. */
   readonly fields: ReadonlyMap<string, string>
   /** The roles that write each `disk.` key in this run. */
@@ -89,9 +96,7 @@ function selectionOf(
     hasStatus: status !== undefined,
     hasClients: hasAllMessages || shown.hasClients,
     sent: hasAllMessages ? types : sends.flatMap((item) => item.types),
-    messageNames: new Map(
-      sends.flatMap(({ types: [type], heading }) => (type && heading ? [[type, heading]] : [])),
-    ),
+    sends,
     fields,
     writers,
   }
@@ -173,4 +178,10 @@ export function headingOf({ heading, name, types }: ShowItem): string {
 
 export function isOnDisk(name: string): boolean {
   return name.startsWith(DISK)
+}
+
+/** Returns a message's label, or the name that the figure's author has given it. */
+export function shownLabel(model: Model, selection: Selection | null, body: Body): LocalizableText {
+  const item = selection?.sends.find(({ types }) => types.includes(body.type))
+  return item?.heading ? data(withFieldValues(item.heading, body)) : messageLabel(model, body)
 }

@@ -1,6 +1,5 @@
 /** Leaves what a figure doesn't show out of its derived narration and its timeline. Faults always stay. */
 
-import { data } from '../../base/text/localizableText.ts'
 import type { Fact, FigureStep } from '../../base/views/figure.ts'
 import type { Scene } from '../../base/views/scene.ts'
 import type { TimelineRow, TimelineView } from '../../base/views/view.ts'
@@ -11,8 +10,7 @@ import { type StepFacts, stepFacts } from '../figure/stepFacts.ts'
 import type { Trace } from '../live/chronicle.ts'
 import { NO_LABEL, numberLabel } from '../timeline/rowLabels.ts'
 import { timelineOf } from '../timeline/timeline.ts'
-import type { Selection } from './selection.ts'
-import { withFieldValues } from './variables.ts'
+import { type Selection, shownLabel } from './selection.ts'
 
 /** The verbs of the facts that follow a handler's changes. */
 const LATER: readonly Fact['verb'][] = [
@@ -70,8 +68,7 @@ export function shownTimeline(
     (effect === undefined && isChoiceShown(selection, model, steps[step]!.choice))
   const renamed = ({ step, what }: TimelineRow): TimelineRow['what'] => {
     const body = steps[step]!.envelope?.body
-    const name = body && selection.messageNames.get(body.type)
-    return what.kind === 'message' && body && name ? { ...what, ...data(withFieldValues(name, body)) } : what
+    return what.kind === 'message' && body ? { ...what, ...shownLabel(model, selection, body) } : what
   }
   const kept = whole.rows.filter(isKept)
   const numbers = kept.map(({ step }) => figure.findIndex(({ at }) => from + step < at))

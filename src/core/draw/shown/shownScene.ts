@@ -7,8 +7,8 @@ import { textHue } from '../figure/hues.ts'
 import { labelOf } from '../labels.ts'
 import type { Trace } from '../live/chronicle.ts'
 import { conflictsOf, entryAt } from '../nodeChanges.ts'
-import { headingOf, isOnDisk, type Selection, type ShowItem } from './selection.ts'
-import { diskOf, memoryOf, withFieldValues } from './variables.ts'
+import { headingOf, isOnDisk, type Selection, type ShowItem, shownLabel } from './selection.ts'
+import { diskOf, memoryOf } from './variables.ts'
 
 const MAX_TEXT = 80
 
@@ -77,8 +77,8 @@ function shownValue(item: ShowItem, wholeText: string, conflicts: boolean): Scen
 
 /** Returns the message under the author's name for it, or null if it isn't selected. */
 function shownMessage(
-  { sent, hasClients, messageNames }: Selection,
-  { worlds, moments }: Trace,
+  selection: Selection,
+  { model, worlds, moments }: Trace,
   at: number,
   message: SceneMessage,
 ): SceneMessage | null {
@@ -87,16 +87,14 @@ function shownMessage(
   const envelope =
     wire.find(({ id }) => id === message.id) ??
     moments.findLast((step, index) => index < at && step.envelope?.id === message.id)?.envelope
-  const type = envelope?.body.type ?? ''
   const isBetweenNodes = message.from in nodes && message.to in nodes
-  if (!sent.includes(type) || !(hasClients || isBetweenNodes)) return null
-  const name = messageNames.get(type)
-  return name && envelope
-    ? { ...message, label: withFieldValues(name, envelope.body), marking: 'data' }
-    : message
+  if (!envelope || !selection.sent.includes(envelope.body.type) || !(selection.hasClients || isBetweenNodes))
+    return null
+  const { text, marking } = shownLabel(model, selection, envelope.body)
+  return { ...message, label: ellipsize(text, MAX_TEXT), marking }
 }
 
-/** Returns `B` if the nodes' terms are written like `B3`. */
+/** Returns `B` if the nodes' terms are ballots. */
 function termLetter({ nodes }: Scene): string {
   const [term] = nodes.flatMap((node) => node.term ?? [])
   return term?.letter ?? 'T'

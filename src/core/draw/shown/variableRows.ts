@@ -73,7 +73,7 @@ export function marksOf({ marks, mood }: SceneNode): readonly NodeMark[] {
 }
 
 function statusOf({ status, term }: SceneNode): string {
-  return [status, term?.text].filter(Boolean).join(' ')
+  return term === null ? status : `${status} (${term.text})`.trim()
 }
 
 function faultOf(scene: Scene, node: SceneNode): string {

@@ -1,6 +1,7 @@
 /** Reads what a figure can show of a node by name: its variables, the values of its picture, and its disk. */
 
 import type { Value } from '../../base/canonical.ts'
+import { DELETED_TEXT } from '../../base/emptyText.ts'
 import { isHiddenField } from '../../node/hiddenField.ts'
 import type { Body, DiskImage } from '../../node/node.ts'
 import type { Model } from '../../world/model.ts'
@@ -32,7 +33,7 @@ export function memoryOf(model: Model, world: World): Variables[] {
       ...values.flatMap(({ column, text }) =>
         text === '' && hasField(slot.state, column) ? [] : [[column, text] as const],
       ),
-      ...records.map(({ key, value }) => [key, value ?? '†'] as const),
+      ...records.map(({ key, value }) => [key, value ?? DELETED_TEXT] as const),
       ...Object.entries(pictureOf(model, world, name).details ?? {}),
     ])
   })

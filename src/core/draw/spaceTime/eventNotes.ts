@@ -32,8 +32,6 @@ interface Event {
   /** The number of the step. */
   readonly at: number
   readonly before: World
-  /** Whether the same step has another effect after this one. */
-  readonly hasLaterEffect: boolean
 }
 
 export function eventNotes({ model, worlds, moments }: Trace, drawn: Drawn): Note[] {
@@ -41,9 +39,7 @@ export function eventNotes({ model, worlds, moments }: Trace, drawn: Drawn): Not
   const { rows } = withPicks(timelineOf(model, moments.slice(from, to), { labels: 'time' }))
   const events = rows.map((row): Event => {
     const index = from + row.step
-    const { effect = Number.POSITIVE_INFINITY } = row
-    const hasLaterEffect = rows.some((other) => other.step === row.step && (other.effect ?? -1) > effect)
-    return { row, step: moments[index]!, at: index + 1, before: worlds[index]!, hasLaterEffect }
+    return { row, step: moments[index]!, at: index + 1, before: worlds[index]! }
   })
   return [
     ...model.cluster.names.flatMap((lane) => openingFault(worlds[from]!, lane, from) ?? []),
@@ -71,8 +67,7 @@ function isWorthNoting(event: Event, drawn: Drawn): boolean {
     return drawn.hasAllTimers || hasVisibleEffect(event, drawn)
   // A row that is no handler's effect is the step's own fault, or else its pick.
   if (effect === undefined) return what.kind !== 'mark' || what.mark !== 'log' || !drawn.isSelected
-  if (drawn.isSelected || what.kind !== 'mark' || what.mark === 'log') return false
-  return !event.hasLaterEffect && !repeatsValue(what.text, valuesAt(event, drawn))
+  return !drawn.isSelected && what.kind === 'mark' && what.mark !== 'log'
 }
 
 function hasFaults(state: World): boolean {
@@ -82,18 +77,10 @@ function hasFaults(state: World): boolean {
 function hasVisibleEffect(event: Event, drawn: Drawn): boolean {
   const showsOutput = !drawn.isSelected && event.step.outputs.length > 0
   return (
-    showsOutput || valuesAt(event, drawn).length > 0 || drawn.arrows.some(({ sent }) => sent === event.at)
+    showsOutput ||
+    drawn.values.some(({ at }) => at === event.at) ||
+    drawn.arrows.some(({ sent }) => sent === event.at)
   )
-}
-
-function valuesAt(event: Event, { values }: Drawn): Note[] {
-  return values.filter(({ at }) => at === event.at)
-}
-
-/** The output `decide: value=A` adds nothing to the value `decision A`, because they share a word. */
-function repeatsValue(text: string, values: readonly Note[]): boolean {
-  const words = values.flatMap(({ name, label }) => `${name?.text} ${label.text}`.split(' '))
-  return text.split(/[ :=]+/).some((word) => words.includes(word))
 }
 
 function noteOf({ row: { what }, step, at }: Event, { isSelected, hasAllTimers }: Drawn): Note {

@@ -1,18 +1,19 @@
 /** Follows each message of a run from its sender to its fate. */
 
-import { data, shortened } from '../../base/text/localizableText.ts'
+import { shortened } from '../../base/text/localizableText.ts'
 import type { Arrow, DrawOptions } from '../../base/views/spaceTime.ts'
 import type { Body } from '../../node/node.ts'
+import { findNeededMessages } from '../../run/neededMessages.ts'
 import type { Choice } from '../../world/choice.ts'
 import { isFaultKind } from '../../world/choiceKinds.ts'
 import type { StepRecord } from '../../world/draft.ts'
 import type { Envelope } from '../../world/world.ts'
 import { undelivered } from '../figure/figureSteps.ts'
-import { messageLabel } from '../labels.ts'
+import { fullLabel, markLabel } from '../labels.ts'
 import type { Trace } from '../live/chronicle.ts'
-import { withFieldValues } from '../shown/variables.ts'
+import { type Selection, shownLabel } from '../shown/selection.ts'
 
-const MAX_LABEL = 40
+const MAX_LABEL = 64
 /** The code of an error that answers a read, and so isn't a refusal. */
 const KEY_DOES_NOT_EXIST = 20
 
@@ -29,32 +30,34 @@ interface Flight extends Pick<Arrow, 'sent'> {
   fate: Arrow['fate']
 }
 
-/** Records the messages between the run's steps `from` and `to`. `names` has the author's labels, by message type. */
+/** Records the messages between the run's steps `from` and `to`. */
 export function recordArrows(
   trace: Trace,
   from: number,
   to: number,
   isShown: (message: Envelope) => boolean,
   options?: DrawOptions,
-  names?: ReadonlyMap<string, string>,
+  selection: Selection | null = null,
 ): Arrow[] {
   const flights = recordFlights(trace, from, to).filter(({ envelope }) => isShown(envelope))
+  const needed = findNeededMessages(trace.model, { ...trace, moments: trace.moments.slice(0, to) })
   return flights.map((flight) => {
     const { envelope, sent, ended } = flight
     const phase = options?.phases.find(({ types }) => types.includes(envelope.body.type))?.name
-    const name = names?.get(envelope.body.type)
+    const { body } = envelope
+    const label = options?.hasLongLabels
+      ? markLabel(fullLabel(trace.model, body))
+      : shownLabel(trace.model, selection, body)
     return {
       from: envelope.from,
       to: envelope.to,
-      label: shortened(
-        name
-          ? data(withFieldValues(name, envelope.body))
-          : messageLabel(trace.model, envelope.body, options?.hasLongLabels),
-        MAX_LABEL,
-      ),
+      label: shortened(label, MAX_LABEL),
       sent,
       ended,
-      fate: fateOf(flight, flights, options?.refused ?? []),
+      fate:
+        ended === null && needed.some(({ message }) => message.id === envelope.id)
+          ? 'late'
+          : fateOf(flight, flights, options?.refused ?? []),
       ...(phase !== undefined && { phase }),
     }
   })

@@ -38,7 +38,7 @@ export function recordSpaceTime(trace: Trace, plan: SpaceTimePlan): SpaceTime {
     if (!names.includes(from) || !names.includes(to)) return selection.hasClients
     return selection.sent.includes(body.type)
   }
-  const arrows = recordArrows(trace, from, to, isShown, options, selection?.messageNames)
+  const arrows = recordArrows(trace, from, to, isShown, options, selection)
   const lanes = orderLanes(names, arrows, options?.lanes ?? [])
   const scenes = Array.from({ length: to - from + 1 }, (_, i) => {
     const scene = withStoppedAsDown(sceneAt(trace, from + i))

@@ -2,6 +2,7 @@
 
 import { sayEvent, t } from '../../base/text/language.ts'
 import { data, type LocalizableText } from '../../base/text/localizableText.ts'
+import { commaList } from '../../base/text/phrasing.ts'
 import type { Arrow, Note, SpaceTime } from '../../base/views/spaceTime.ts'
 import type { Tone } from '../../base/views/view.ts'
 import { markWord } from '../pictures/nodeMarks.ts'
@@ -57,9 +58,9 @@ export function fateWords({ arrows }: SpaceTime, since: number, at: number): str
     .map((mark) => t('{mark}.', { mark }))
 }
 
-/** Without the colon, `votes commit` would read as a sentence. A role and its term, `leader T3`, are one phrase. */
+/** Without the colon, `votes commit` would read as a sentence. A role and its term, `leader, term 3`, are one phrase. */
 export function noteText({ kind, name, label, isTerm }: Note): string {
   if (kind === 'violation') return markWord(kind)
   if (!name?.text) return label.text
-  return isTerm ? `${name.text} ${label.text}` : `${name.text}: ${label.text}`
+  return isTerm ? commaList([name.text, label.text]) : `${name.text}: ${label.text}`
 }

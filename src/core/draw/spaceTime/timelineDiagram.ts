@@ -118,16 +118,22 @@ function sendingTime(rows: readonly TimelineRow[], times: readonly number[], ind
   return Math.min(times[source] ?? sentIn + 1, step)
 }
 
-function periodsOf(rows: readonly TimelineRow[], times: readonly number[]): Period[] {
-  return rows.flatMap(({ what }, i) => {
-    const period = PERIODS.find(([first]) => what.kind === 'mark' && what.mark === first)
-    if (what.kind !== 'mark' || period === undefined) return []
-    const [, last, kind] = period
-    const ends = (later: TimelineRow['what']): boolean =>
-      later.kind === 'mark'
-        ? later.mark === last && later.lane === what.lane
-        : 'about' in later && later.about === 'repair'
-    const end = rows.findIndex((row, k) => k > i && ends(row.what))
-    return [{ lane: what.lane, kind, from: times[i]!, to: times[end] ?? null }]
-  })
+/** A repair ends every period, and a client that makes a request is no longer down. */
+export function periodsOf(rows: readonly TimelineRow[], times: readonly number[]): Period[] {
+  const periods: { -readonly [field in keyof Period]: Period[field] }[] = []
+  let open: typeof periods = []
+  for (const [i, { what }] of rows.entries()) {
+    const ends = ({ lane, kind }: Period): boolean =>
+      what.kind === 'mark'
+        ? lane === what.lane &&
+          (what.mark === 'ask' || PERIODS.some((one) => one[1] === what.mark && one[2] === kind))
+        : what.kind === 'note' && what.about === 'repair'
+    for (const period of open.filter(ends)) period.to = times[i]!
+    open = open.filter(({ to }) => to === null)
+    const [, , kind] = PERIODS.find(([first]) => what.kind === 'mark' && what.mark === first) ?? []
+    if (what.kind !== 'mark' || kind === undefined) continue
+    periods.push({ lane: what.lane, kind, from: times[i]!, to: null })
+    open.push(periods.at(-1)!)
+  }
+  return periods
 }

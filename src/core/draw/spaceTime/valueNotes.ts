@@ -115,7 +115,7 @@ function valuesOf(node: SceneNode, { shown }: Scene): Map<string, Value> {
 
 function statusOf({ status, role, term, mood, hue }: SceneNode): Value | null {
   const state = status === role ? '' : status
-  if (term !== null) return { name: label(state), label: data(term.text), hue, isTerm: true }
+  if (term !== null) return { name: label(state), label: label(term.text), hue, isTerm: true }
   if (state === '') return null
   return { label: label(state), hue: mood === 'waits' ? 'warn' : 'plain' }
 }

@@ -34,3 +34,8 @@ export function countLines(text: string, width: number): number {
   }
   return lines
 }
+
+/** Keeps each number on the line of its noun, in a text that a browser wraps. */
+export function bindNumbers(text: string): string {
+  return text.replace(/ (?=\d)/g, '\u00a0')
+}

@@ -15,12 +15,15 @@ export function parseShow(cell: RunCell): {
     for (const written of text.split(',').filter((one) => one.trim() !== '')) {
       const words = written.trim().split(/\s+/)
       const as = words.includes('as', 1) ? words.indexOf('as', 1) : words.length
-      const types = ['send', 'got'].includes(words[0]!) ? words.slice(1, as) : []
+      const end =
+        words[0] === 'send' && words.includes('with', 2) ? Math.min(as, words.indexOf('with', 2)) : as
+      const types = ['send', 'got'].includes(words[0]!) ? words.slice(1, end) : []
       const [name = '', ...nodes] = (types.length > 0 ? words[0]! : words.slice(0, as).join(' ')).split('@')
       const item: ShowItem = {
         name,
         ...(nodes.length > 0 && { nodes }),
         types,
+        ...(end < as && { promoted: words.slice(end + 1, as) }),
         heading: as < words.length ? words.slice(as + 1).join(' ') : null,
         line: cell.line + line,
       }

@@ -7,11 +7,13 @@ import {
   worstVerdict,
 } from '../../../core/base/views/figure.ts'
 import { figureSteps } from '../../../core/draw/figure/figureSteps.ts'
+import { withTellingLabels } from '../../../core/draw/figure/tellingLabels.ts'
 import { withReadsAfterCommits } from '../../../core/draw/history.ts'
 import { tokenOf } from '../../../core/run/trace/token.ts'
 import { LineProblem } from '../../../core/scenario/play.ts'
 import { keep } from '../../../core/scenario/replayRun.ts'
 import type { Session } from '../../../core/scenario/session.ts'
+import { parseDraw } from '../../format/figure/parseDraw.ts'
 import type { AlgorithmCell, ScenarioCell } from '../../format/lesson.ts'
 import { lightRun } from '../algorithm/lightRun.ts'
 import { choosePicture } from './choosePicture.ts'
@@ -81,7 +83,7 @@ function figureWithoutRun({ played, variation }: FigureInput, session: Session):
 }
 
 function recordRun(source: FigureSource): FigureRun {
-  const { cell, card, played, variation, subject, run, outputs } = source
+  const { cell, card, played, variation, subject, outputs } = source
   const checks = runChecks(subject, outputs.checks)
   const verdicts = played.commands.flatMap(figureVerdicts)
   const violations = checks.flatMap(({ at }) => at ?? [])
@@ -96,6 +98,8 @@ function recordRun(source: FigureSource): FigureRun {
     verdict: worstVerdict({ verdicts, checks }),
   })
   const { plan, twin } = planned
+  const hasLongLabels = parseDraw(cell).hasLongLabels === true
+  const run = hasLongLabels ? source.run : withTellingLabels(source.run, plan.from, selection)
   const lighting = lightRun(card, cell, subject.session)
   const { scenes, steps } = figureSteps(run, {
     ...plan,
@@ -106,7 +110,7 @@ function recordRun(source: FigureSource): FigureRun {
   const fork = shownFork(plan.fork, steps)
   const isForkCutOff = plan.fork !== null && fork === null
   const violation = earliestViolation(run, checks)
-  const spaceTime = diagramOf(source, choice, steps, violation)
+  const spaceTime = diagramOf({ ...source, run }, choice, steps, violation)
   const spans = picture === 'lanes' ? spansOf(run, outputs.drawn) : null
   const owners = transactionOwners(subject.session.current)
   const thrown = thrownErrors(steps, played.commands, subject.session)
@@ -131,7 +135,7 @@ function recordRun(source: FigureSource): FigureRun {
     example: subject.example,
     ...(lighting && { algorithm: lighting.algorithm }),
     spans,
-    timeline: timelineOfFigure(source, choice, steps),
+    timeline: timelineOfFigure({ ...source, run }, choice, steps),
     views: [...problemViews, ...outputs.views.map((view) => withoutOtherMarks(run, view))],
     ...(unknown.length > 0 && { unknownItems: unknown }),
     token: tokenFor(source),

@@ -10,7 +10,8 @@ import { borrowedLook } from './borrowedLook.ts'
 import type { Judge, Puzzle } from './puzzle.ts'
 
 const CRASH_MIDWAY = /^deliver .* crash=\d+$/
-const LIE = /^(?:traitor|byzantine) (\S+) tells \S+ (?:nothing|saying="[^"]*")$/
+/** A lie that names a whole message: by its label, or by its type and fields. */
+const LIE = /^(?:traitor|byzantine) (\S+) tells \S+ (?:saying="[^"]*"|(?:also )?\w+(?: [\w.]+=\S+)*)$/
 
 /** Allows losses, the kinds of fault that the solution uses, and its other commands as they are. */
 export function challengePuzzle(cell: ChallengeCell, lesson: Lesson): Puzzle {

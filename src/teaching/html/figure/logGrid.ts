@@ -7,6 +7,7 @@ import type { NodeMark } from '../../../core/base/views/statePicture.ts'
 import { termName } from '../../../core/draw/shown/variableRows.ts'
 import { nameFont } from '../../../core/draw/svg/nameFont.ts'
 import { escapeXml } from '../../../core/draw/svg/svgParts.ts'
+import { bindNumbers } from '../../../core/draw/svg/textPixels.ts'
 import { markHtml } from './markHtml.ts'
 
 export interface GridEntry {
@@ -154,7 +155,7 @@ function rowHtml(log: GridLog, shown: readonly number[], letter: string): string
     if (entry) return entryHtml(entry, letter, `${entry.committed ? '' : ' log-open'}${probe}`)
     return `<div class="log-none${probe}">${entry === null ? '·' : ''}</div>`
   })
-  const note = `${mood === 'leads' ? '★ ' : ''}${status}`
+  const note = `${mood === 'leads' ? '★ ' : ''}${bindNumbers(status)}`
   // The cell has room for one mark, which takes the place of the status.
   const mark = log.marks?.at(-1) ?? (mood === 'down' ? mood : undefined)
   const look = escapeXml(`log-${mood} h-${hue}`)

@@ -86,7 +86,9 @@ export function gridLog(node: SceneNode, earlier: readonly Scene[], peers: reado
     const mark = conflicts.includes(start + i) ? 'conflict' : isFresh ? 'fresh' : undefined
     return { ...entry, mark, was: mark === 'conflict' ? undefined : gone?.text }
   })
-  const status = [mood === 'paused' ? t('paused') : node.status, term?.text].filter(Boolean).join(' ')
+  // The column is narrow, so the term is written as on the entries, which the key explains.
+  const brief = term && `${term.letter ?? 'T'}${term.number}`
+  const status = [mood === 'paused' ? t('paused') : node.status, brief].filter(Boolean).join(' ')
   const letter = term?.letter ?? statusLetter(status)
   return {
     name,

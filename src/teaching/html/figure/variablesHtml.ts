@@ -6,7 +6,7 @@ import { markWord } from '../../../core/draw/pictures/nodeMarks.ts'
 import { cellTexts, type VariableRow, variableRows } from '../../../core/draw/shown/variableRows.ts'
 import { nameFont } from '../../../core/draw/svg/nameFont.ts'
 import { escapeXml } from '../../../core/draw/svg/svgParts.ts'
-import { textPixels } from '../../../core/draw/svg/textPixels.ts'
+import { bindNumbers, textPixels } from '../../../core/draw/svg/textPixels.ts'
 import { entryHtml, type GridLog, logColumns } from './logGrid.ts'
 import { focusOf, gridLog, stepKeyHtml } from './logsHtml.ts'
 import { marksHtml, steadyHtml } from './markHtml.ts'
@@ -91,7 +91,7 @@ function tracksOf(rows: readonly VariableRow[]): string {
 function cellsHtml(rows: readonly VariableRow[], at: number): string {
   const { node, cells } = rows[at]!
   const notes = rows.map(({ status, fault, marks }) =>
-    `${escapeXml(status)} ${fault && `<i>${escapeXml(fault)}</i>`} ${marksHtml(marks)}`.trim(),
+    `${escapeXml(bindNumbers(status))} ${fault && `<i>${escapeXml(fault)}</i>`} ${marksHtml(marks)}`.trim(),
   )
   const note = steadyHtml(notes[at]!, notes)
   return [

@@ -83,7 +83,8 @@ export class DiagramLayout {
 /** Wraps at spaces and hyphens, and inside a word only if that is wider than `limit`. */
 export function textLabel(text: string, at: number, room: number, limit = Math.max(room, 130)): Label {
   const lines = ['']
-  for (const word of text.split(/(?<=[ ，：]|[a-z]{3}-)|(?=（)/))
+  // A number, or a short name such as `c` or `l1`, stays on the line of the word before it.
+  for (const word of text.split(/(?<=[ ，：]|[A-Za-z]{3}-)(?!(?<=[a-z] )(?:\d|[A-Za-z]\d?\b(?!=)))|(?=（)/))
     for (const piece of textPixels(word.trimEnd()) > limit ? word : [word]) {
       const line = lines.at(-1)!
       if (line !== '' && textPixels((line + piece).trimEnd()) > room) lines.push(piece)

@@ -2,7 +2,7 @@
 
 import { say } from '../../../base/text/language.ts'
 import { commaList } from '../../../base/text/phrasing.ts'
-import type { Arrow, Note, SpaceTime } from '../../../base/views/spaceTime.ts'
+import type { Arrow, Note, Period, SpaceTime } from '../../../base/views/spaceTime.ts'
 import type { Line, Tone } from '../../../base/views/view.ts'
 import { markSpan } from '../../pictures/nodeMarks.ts'
 import { MARKS } from '../../timeline/marks.ts'
@@ -21,6 +21,10 @@ export interface DiagramRow {
   readonly strokes: readonly Stroke[]
   /** The notes in this row. Those of one stroke may take several rows. */
   readonly notes?: readonly Note[]
+  /** Whether it only continues the text of the row above. */
+  readonly isContinuation: boolean
+  /** The sum for its texts. See `Write`. */
+  readonly misfit: number
   /** Paints the row, with a label in the columns before `TextFrame.left`. */
   paint(label: string): Line
   /** Paints only the lanes, as they are above this row. */
@@ -34,10 +38,16 @@ export function paintDiagram(
   frame: TextFrame,
   arrowStep: ArrowStep = 'arrival',
 ): DiagramRow[] {
+  return paintStrokes(diagram, orderStrokes(diagram, ends, arrowStep), frame)
+}
+
+export function paintStrokes(diagram: SpaceTime, strokes: readonly Stroke[], frame: TextFrame): DiagramRow[] {
   const painter = new DiagramPainter(diagram, frame)
-  for (const stroke of orderStrokes(diagram, ends, arrowStep)) painter.add(stroke)
+  for (const stroke of strokes) painter.add(stroke)
   return painter.rows.map(({ step, parts, lanes, rails }) => ({
     step,
+    misfit: parts.flatMap(({ writes }) => writes).reduce((sum, { misfit = 0 }) => sum + misfit, 0),
+    isContinuation: parts[0]!.isContinuation === true,
     strokes: parts.flatMap(({ stroke }) => stroke ?? []),
     notes: parts.flatMap(({ notes }) => notes ?? []),
     paint: (label) => paintRow(frame, label, [...lanes, ...rails, ...parts.flatMap(({ writes }) => writes)]),
@@ -54,8 +64,9 @@ interface Row {
 
 /** What one stroke puts into a row. */
 interface Part {
-  /** Null for the name of a phase. */
+  /** Null for the name of a phase, and for a further line of a text. */
   readonly stroke: Stroke | null
+  readonly isContinuation?: boolean
   readonly notes?: readonly Note[]
   /** The lanes on which something happens. */
   readonly lanes: readonly string[]
@@ -70,12 +81,18 @@ class DiagramPainter {
   private readonly times = new Map<string, number>()
   private readonly namedPhases = new Set<string>()
   private readonly isHistory: boolean
+  /** The periods of each lane that may still matter, latest first. */
+  private readonly periods: ReadonlyMap<string, Period[]>
 
   constructor(
     private readonly diagram: SpaceTime,
     private readonly frame: TextFrame,
   ) {
     this.isHistory = diagram.notes.some(({ mark }) => mark === 'ask')
+    this.periods = Map.groupBy(
+      diagram.periods.toSorted((a, b) => b.from - a.from),
+      ({ lane }) => lane,
+    )
   }
 
   add(stroke: Stroke): void {
@@ -91,11 +108,22 @@ class DiagramPainter {
     for (const { group, text } of noteTexts(facts, Math.min(room, MAX_JOINED_VALUES))) {
       const note = group.at(-1)!
       const { sign, tone } = MARKS[note.mark ?? 'write']
-      const writes =
-        lane === ''
-          ? this.banner(text, note.kind === 'wait' ? 'dim' : noteTone(note))
-          : noteLabel(this.frame, lane, sign, text, note.kind === 'value' ? noteTone(note) : tone)
-      this.put(stroke, { stroke, notes: group, lanes, writes })
+      const part = { stroke, notes: group, lanes }
+      if (lane === '') {
+        this.put(stroke, {
+          ...part,
+          writes: this.banner(text, note.kind === 'wait' ? 'dim' : noteTone(note)),
+        })
+        continue
+      }
+      const look = {
+        sign,
+        tone: note.kind === 'value' ? noteTone(note) : tone,
+        wraps: note.kind === 'output' || note.mark === 'doubt',
+      }
+      const [first, ...rest] = noteLabel(this.frame, lane, text, look)
+      this.put(stroke, { ...part, writes: [first!] })
+      this.continue(stroke, rest)
     }
     const note = notes.find(({ kind }) => kind === 'violation')
     if (note) this.put(stroke, { stroke, notes: [note], lanes, writes: this.violation(lane) })
@@ -112,8 +140,15 @@ class DiagramPainter {
     const { text, tone } = direct.includes(shown) ? lookOf(shown) : lookOf({ ...shown, fate: 'plain' })
     const lanes = [shown.from, ...direct.map(({ to }) => to)]
     if (direct.some(({ from, to }) => from === to)) {
-      const writes = noteLabel(this.frame, shown.from, '●', `${arrowText(shown)} ${say('(to itself)')}`, tone)
-      this.put(stroke, { stroke, lanes, writes })
+      const look = { sign: '●', tone, wraps: true }
+      const [first, ...rest] = noteLabel(
+        this.frame,
+        shown.from,
+        `${arrowText(shown)} ${say('(to itself)')}`,
+        look,
+      )
+      this.put(stroke, { stroke, lanes, writes: [first!] })
+      this.continue(stroke, rest)
       return
     }
     const from = this.x(shown.from)
@@ -126,29 +161,35 @@ class DiagramPainter {
       if (x === low) return '╭'
       return x === high ? '╮' : '┬'
     }
+    const [first, ...rest] = arrowLabel(this.frame, from, stops, text, tone)
     const writes = [
       bar(low, high, tone),
-      arrowLabel(this.frame, from, stops, text, tone),
+      first!,
       ...turns.map((x) => ({ x, text: corner(x), tone })),
       ...heads,
       { x: from, text: '●', tone },
     ]
     this.put(stroke, { stroke, lanes, writes })
     for (const [i, arrow] of railed.entries()) this.rails.set(arrow, turns[i]!)
+    this.continue(stroke, rest)
   }
 
   private addLanding(stroke: Stroke, arrow: Arrow): void {
     const rail = this.rails.get(arrow)!
     const head = this.head(arrow, rail)
     const { text, tone } = lookOf(arrow)
-    const writes = [
-      bar(rail, head.x, tone),
-      arrowLabel(this.frame, rail, [head.x], text, tone),
-      head,
-      { x: rail, text: head.x > rail ? '╰' : '╯', tone },
-    ]
+    const [first, ...rest] = arrowLabel(this.frame, rail, [head.x], text, tone)
+    const writes = [bar(rail, head.x, tone), first!, head, { x: rail, text: head.x > rail ? '╰' : '╯', tone }]
     this.put(stroke, { stroke, lanes: [arrow.to], writes })
     this.rails.delete(arrow)
+    this.continue(stroke, rest)
+  }
+
+  /** Gives each further line of a text a row of its own. */
+  private continue(stroke: Stroke, lines: readonly Write[]): void {
+    const { lanes } = this.diagram
+    for (const line of lines)
+      this.put({ ...stroke, startsRow: true }, { stroke: null, isContinuation: true, lanes, writes: [line] })
   }
 
   private namePhase(stroke: Stroke, { phase }: Arrow): void {
@@ -159,6 +200,7 @@ class DiagramPainter {
 
   /** A text about the whole system is on a line across all lanes, or it would read as the first lane's. */
   private banner(text: string, tone: Tone): Write[] {
+    if (this.frame.hasMarginNotes) return [{ x: this.frame.left, text: ` ${text} `, tone }]
     const { lanes } = this.diagram
     const [first, last] = [this.x(lanes[0]!), this.x(lanes.at(-1)!)]
     const [dash, ruleTone] = tone === 'violation' ? (['━', 'bad'] as const) : (['╌', 'dim'] as const)
@@ -210,11 +252,11 @@ class DiagramPainter {
 
   /** A node has no line while it is down. In a history, a client has one only while it waits. */
   private hasLine(lane: string): boolean {
-    const { periods } = this.diagram
     const at = this.times.get(lane) ?? Number.NEGATIVE_INFINITY
-    const current = periods.filter(
-      (one) => one.lane === lane && one.from <= at && (one.to === null || at < one.to),
-    )
+    const periods = this.periods.get(lane) ?? []
+    while ((periods.at(-1)?.to ?? Infinity) <= at) periods.pop()
+    const begun = periods.slice(periods.findLastIndex(({ from }) => from > at) + 1)
+    const current = begun.filter(({ to }) => to === null || at < to)
     if (current.some(({ kind }) => kind === 'down')) return false
     return current.some(({ kind }) => kind === 'waits') || !this.isHistory
   }

@@ -2,9 +2,9 @@
 
 import type { Arrow, SpaceTime } from '../../../base/views/spaceTime.ts'
 import type { Line, TimelineView } from '../../../base/views/view.ts'
-import { timelineFrame } from '../../paint/paintTimeline.ts'
-import { withEarlierSends, withSendRemark } from '../../timeline/earlierSends.ts'
+import { findEarlierSends, withSendRemark } from '../../timeline/earlierSends.ts'
 import { bareDiagram } from '../timelineDiagram.ts'
+import { timelineFrame } from './laneFrame.ts'
 import { type DiagramRow, paintDiagram } from './paintDiagram.ts'
 import type { TextFrame } from './rowParts.ts'
 
@@ -46,9 +46,10 @@ export function timelineRows(
 export function diagramForText(view: TimelineView): SpaceTime {
   const diagram = bareDiagram(view)
   if (peakInFlight(diagram) <= MAX_IN_FLIGHT) return diagram
-  const rows = withEarlierSends(view).rows.map(({ stepsInFlight: _, what, ...row }) => ({
+  const departures = findEarlierSends(view.rows)
+  const rows = view.rows.map(({ stepsInFlight: _, what, ...row }, i) => ({
     ...row,
-    what: { ...what, text: withSendRemark(what) },
+    what: departures.has(i) ? { ...what, text: withSendRemark(what.text) } : what,
   }))
   return bareDiagram({ ...view, rows })
 }
