@@ -15,7 +15,7 @@ export const picture: AnswerPicture<{ readonly promises: readonly string[] }> = 
   },
   memory: { promises: [] },
   start: ({ card }) => ({
-    status: `follower B${card.term ?? 0}`,
+    status: `follower, ballot ${card.term ?? 0}`,
     term: card.term ?? 0,
     log: uncommitted(card.log),
   }),
@@ -48,7 +48,7 @@ export const picture: AnswerPicture<{ readonly promises: readonly string[] }> = 
 
 function inRole(role: string, ballot: Json | undefined): CardChange {
   return {
-    status: `${role} B${ballot}`,
+    status: `${role}, ballot ${ballot}`,
     term: Number(ballot),
     leads: role === 'leader',
     waits: role === 'preparing',

@@ -38,7 +38,7 @@ export const picture: AnswerPicture = {
 
 function inRole(role: string, epoch: Json | undefined): CardChange {
   return {
-    status: `${role} E${epoch}`,
+    status: `${role}, epoch ${epoch}`,
     term: Number(epoch),
     leads: role === 'leader',
     waits: role === 'discovery',

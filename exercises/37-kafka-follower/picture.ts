@@ -17,7 +17,7 @@ export const picture: AnswerPicture<{ readonly offered: Log; readonly highWaterm
     fetch({ epoch, offset }, { card: { log = [], memory } }, leader) {
       const known = Number(offset) > log.length ? memory.offered : log
       return {
-        status: `follows ${leader} E${epoch}`,
+        status: `follows ${leader}, epoch ${epoch}`,
         term: Number(epoch),
         log: committedTo(known.slice(0, Number(offset)), memory.highWatermark),
         logStart: 0,

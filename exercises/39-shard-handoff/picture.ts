@@ -9,7 +9,7 @@ export const picture: AnswerPicture = {
     card.term === undefined && listOf(config['shards']).length > 0 ? owns(0) : undefined,
   received: {
     installed: ({ epoch }, { card }) =>
-      epoch === card.term ? { status: `idle E${epoch}`, waits: false } : undefined,
+      epoch === card.term ? { status: `idle, epoch ${epoch}`, waits: false } : undefined,
   },
   outputs: {
     acked: ({ value }) => ({ values: { counter: value } }),
@@ -17,12 +17,17 @@ export const picture: AnswerPicture = {
   },
   sent: {
     ok: ({ value }, { card }) => ({ ...owns(card.term ?? 0), values: { counter: value } }),
-    install: ({ epoch }) => ({ status: `frozen E${epoch}`, term: Number(epoch), leads: false, waits: true }),
+    install: ({ epoch }) => ({
+      status: `frozen, epoch ${epoch}`,
+      term: Number(epoch),
+      leads: false,
+      waits: true,
+    }),
     installed: ({ epoch }, { card }) => (Number(epoch) > (card.term ?? 0) ? owns(Number(epoch)) : undefined),
     wrong_owner: (_, step) => ({ values: counted(step, 'redirects') }),
   },
 }
 
 function owns(epoch: number): CardChange {
-  return { status: `owner E${epoch}`, term: epoch, leads: true, waits: false }
+  return { status: `owner, epoch ${epoch}`, term: epoch, leads: true, waits: false }
 }

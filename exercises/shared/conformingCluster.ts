@@ -10,6 +10,7 @@ import {
   type DriverResult,
   defineNode,
   defineProtocol,
+  type Label,
   type Move,
   makeModel,
   move,
@@ -47,7 +48,7 @@ const DAY_US = 86_400e6
  * Uses `conforming` to generate and shrink runs of a whole cluster, and reports a failure with the cluster's
  * own trace: `expect(conformingCluster(spec, protocol().label)).toHold()`.
  */
-export function conformingCluster(spec: ClusterSpecification, label?: (body: Body) => string): DriverResult {
+export function conformingCluster(spec: ClusterSpecification, label?: (body: Body) => Label): DriverResult {
   const node = peekable(answer(spec.node)[spec.node]!)
   const protocol = defineProtocol({
     name: 'conforming-cluster',

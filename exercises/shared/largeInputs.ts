@@ -9,6 +9,7 @@ import {
   type Environment,
   expecting,
   type Json,
+  type Label,
   move,
   type ScriptedRun,
   type Specification,
@@ -84,7 +85,7 @@ type Identity = Environment['identity']
 type Subject = Pick<Specification, 'node'> & {
   readonly sends: object
   readonly outputs: object
-  label?(body: Body): string
+  label?(body: Body): Label
 }
 
 /** After this many timers in one `idle`, the node counts as one that polls. */

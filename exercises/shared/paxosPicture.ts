@@ -12,8 +12,8 @@ export const paxosPicture: AnswerPicture = {
     }),
   },
   sent: {
-    prepare: ({ ballot }) => ({ status: `preparing B${ballot}`, term: Number(ballot), waits: true }),
-    accept: ({ ballot }) => ({ status: `proposing B${ballot}`, term: Number(ballot), waits: true }),
+    prepare: ({ ballot }) => ({ status: `preparing, ballot ${ballot}`, term: Number(ballot), waits: true }),
+    accept: ({ ballot }) => ({ status: `proposing, ballot ${ballot}`, term: Number(ballot), waits: true }),
     promise: ({ ballot }) => ({ status: `promised ${ballot}`, values: { promised: ballot } }),
     accepted: ({ ballot, value }) => ({
       status: `accepted ${value}`,

@@ -1,5 +1,5 @@
 /** The messages of Raft, and the comparisons that its specifications share. */
-import type { Body, Json } from 'splitbrain/checks'
+import { formatValue, type Json, labelBy, labels, valuePart } from 'splitbrain/checks'
 
 export type Entry = { readonly term: number; readonly command: Json }
 /** The end of a log. */
@@ -57,20 +57,17 @@ export function keptBy({ prevLogIndex, entries }: Append, log: readonly Entry[])
   return first < 0 ? null : prevLogIndex + first
 }
 
-/** Formats the messages of Raft for a timeline. Other messages show all their values. */
-export function raftLabel({ type, ...fields }: Body): string {
-  const { term, entries, prevLogIndex, leaderCommit, success, index } = fields
-  if (type === 'RequestVote') return `RequestVote T${term} ${fields['lastLogTerm']}/${fields['lastLogIndex']}`
-  if (type === 'RequestVoteResult') return `${fields['voteGranted'] ? 'vote' : 'no vote'} T${term}`
-  if (type === 'elected') return `leader of T${term}`
-  if (type === 'commit' || type === 'apply') return `${type} ${index}`
-  if (type === 'error') return `error ${fields['code']}`
-  if (success !== undefined && index !== undefined) return `${success ? 'ok' : 'no'} ${index} T${term}`
-  if (Array.isArray(entries))
-    return `Append T${term} ${prevLogIndex}+${entries.length} commit ${leaderCommit}`
-  const values = Object.entries(fields).map(([name, value]) =>
-    name === 'term' ? `T${value}` : JSON.stringify(value),
-  )
-  const text = [type, ...values].join(' ')
-  return text.length > 32 ? `${text.slice(0, 31)}…` : text
-}
+export const raftLabel = labelBy(
+  {
+    Confirm: ({ term, round }) => ['Confirm', `term ${term}`, `round ${round}`],
+    ConfirmResult: ({ term, round }) => ['Confirm reply', `term ${term}`, `round ${round}`],
+    ReadIndex: ({ read }) => ['ReadIndex', `for ${formatValue(read)}`],
+    ReadIndexResult: ({ index, read }) => ['ReadIndex reply', `index ${index}`, `for ${formatValue(read)}`],
+    peek: ({ key }) => ['peek', formatValue(key)],
+    peek_ok: ({ value }) => ['returns', valuePart(value)],
+    members: ({ members }) => ['set members', `to ${formatValue(members)}`],
+    error: ({ code }) => ['error:', `code ${code}`],
+    apply: ({ index }) => `apply index ${index}`,
+  },
+  labels.raftKeyValue,
+)

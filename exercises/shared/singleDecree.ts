@@ -1,5 +1,5 @@
 /** The environment of a proposer or coordinator in single-decree Paxos, and a record of what it has heard. */
-import { type Body, type Move, move, type Random } from 'splitbrain/checks'
+import { labels, type Move, move, type Random } from 'splitbrain/checks'
 import { Acceptors, type Bias, type Envelope, SentMessages, type Vote } from './paxosAcceptors.ts'
 
 export type Request = { type: 'prepare'; ballot: number } | { type: 'accept'; ballot: number; value: string }
@@ -16,11 +16,7 @@ export const VALUE_SETS = [
 
 export const quoted = (value: string | null): string => JSON.stringify(value)
 
-/** Formats a message for the timeline, with the ballot first because a column may be narrow. */
-export function label({ type, ballot, value, vballot, vval }: Body): string {
-  const shown = typeof vval === 'string' ? `${quoted(vval)}@${vballot}` : JSON.stringify(value)
-  return [ballot, type, shown].filter((word) => word !== undefined).join(' ')
-}
+export const label = labels.paxos
 
 /** The acceptors of one node, and the network in between, which loses, delays and duplicates messages. */
 export class RemoteAcceptors {

@@ -1,16 +1,5 @@
 /** The cluster in which answers run, and its properties. */
-import {
-  type AnyProperty,
-  answer,
-  byHand,
-  defineProtocol,
-  type Model,
-  makeModel,
-  type Observation,
-  type Protocol,
-  property,
-  type ScriptedRun,
-} from 'splitbrain/checks'
+import { type AnyProperty, answer, byHand, defineProtocol, formatValue, labelBy, type Model, makeModel, type Observation, type Protocol, property, type ScriptedRun } from 'splitbrain/checks'
 
 export const PEOPLE = ['ann', 'bob', 'carl'] as const
 export const SAFETY = ['CausalOrder', 'DeliveredOnce'] as const
@@ -29,14 +18,13 @@ export function protocol(): Protocol {
     says: 'a chat in causal order',
     cluster: [...PEOPLE],
     roles: () => nodes,
-    label(body) {
-      const text = nameOf(body['text'])
-      if (body.type === 'write') return text
-      if (body.type === 'post') return [text, ...Object.values((body['stamp'] ?? {}) as object)].join(' ')
-      if (body.type === 'deliver') return `shows ${text}`
-      if (body.type === 'compare') return `${nameOf(body['a'])} or ${nameOf(body['b'])}?`
-      return body.type === 'compare_ok' ? String(body['relation']) : body.type
-    },
+label: labelBy({
+write: ({ text }) => ['write', formatValue(text)],
+post: ({ text, stamp }) => ['post', `${formatValue(text)}, vector [${Object.values(stamp as object).join(' ')}]`],
+compare: ({ a, b }) => ['compare', `${formatValue(a)} with ${formatValue(b)}`],
+compare_ok: ({ relation }) => ['returns', formatValue(relation)],
+deliver: ({ text }) => `shows ${nameOf(text)}`,
+}),
     requests: { write: { to: 'process', fields: { text: 'q' }, says: 'writes a text' } },
     properties: [causalOrder, deliveredOnce, nothingHeldBack],
   })

@@ -1,17 +1,5 @@
 /** The cluster that answers run in: servers of the learner, and clients whose answers are announced. */
-import {
-  answer,
-  byHand,
-  type Context,
-  defineProtocol,
-  type Json,
-  linearizableRegister,
-  type Message,
-  type Model,
-  makeModel,
-  type Protocol,
-  type ScriptedRun,
-} from 'splitbrain/checks'
+import { answer, byHand, type Context, defineProtocol, type Json, labelBy, labels, linearizableRegister, type Message, type Model, makeModel, type Protocol, type ScriptedRun } from 'splitbrain/checks'
 import { rules } from './rules.ts'
 
 export interface ClusterOptions {
@@ -60,14 +48,7 @@ export function protocol(): Protocol {
       put: { to: 'server', fields: { value: 'A' }, says: 'writes the value' },
       get: { to: 'server', fields: {}, says: 'reads the value' },
     },
-    label(body) {
-      const value = nameOf(body['value'])
-      if (body.type === 'answered') return ''
-      if (body.type === 'get_ok') return value
-      if (body.type === 'put') return `put ${value}`
-      if (body.type === 'queried') return `has ${value}`
-      return body.type === 'record' ? `keep ${value}` : body.type === 'recorded' ? 'kept' : body.type
-    },
+label: labelBy({ answered: '' }, labels.abd),
     properties: [linearizableRegister],
   })
 }

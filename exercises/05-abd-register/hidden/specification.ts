@@ -1,5 +1,5 @@
 /** A monitor that holds one server to the rules, while models of the other servers reply, read and write. */
-import { move, type OperationId, type Random, type Specification, type TaskRule } from 'splitbrain/checks'
+import { labels, move, type OperationId, type Random, type Specification, type TaskRule } from 'splitbrain/checks'
 import { rules } from './rules.ts'
 
 type Tag = { count: number; server: string }
@@ -64,10 +64,7 @@ export const specification: Specification<In, Out, never> = {
   downMs: [1, 1000],
   restMs: 1,
   calls: 12_000,
-  label: (body) =>
-    [body.type, body['id'], 'tag' in body ? copyText(body as Request & Copy) : JSON.stringify(body['value'])]
-      .filter((part) => part !== undefined)
-      .join(' '),
+label: (body) => [labels.abd(body), body['id'] !== undefined && `id ${body['id']}`].flat(),
   setup(trial, random) {
     const names = random.choose(CLUSTERS)
     const self = random.choose(names)

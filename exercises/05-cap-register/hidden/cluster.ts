@@ -1,22 +1,5 @@
 /** The cluster that answers run in: two servers of the learner, and what they promised their clients. */
-import {
-  type AnyProperty,
-  answer,
-  type Body,
-  byHand,
-  type Context,
-  defineProtocol,
-  type HistoryOperation,
-  type Json,
-  linearizable,
-  type Message,
-  type Model,
-  makeModel,
-  type Protocol,
-  property,
-  register,
-  type ScriptedRun,
-} from 'splitbrain/checks'
+import { type AnyProperty, answer, type Body, byHand, type Context, defineProtocol, type HistoryOperation, type Json, labelBy, linearizable, type Message, type Model, makeModel, type Protocol, property, register, type ScriptedRun, valuePart } from 'splitbrain/checks'
 import { rules } from './specification.ts'
 
 type Node = ReturnType<typeof answer>[string]
@@ -151,13 +134,11 @@ export function protocol(): Protocol {
       put: { to: 'server', fields: { value: 'A' }, says: 'writes the value' },
       get: { to: 'server', fields: {}, says: 'reads the value' },
     },
-    label(body) {
-      if (body.type === 'answered') return ''
-      if (body.type === 'put') return `put ${nameOf(body['value'])}`
-      if (body.type === 'error') return `error ${String(body['code'])}`
-      if (body.type !== 'get_ok') return body.type
-      return `${nameOf(body['value'])}${body['fresh'] === true ? ' fresh' : ''}`
-    },
+label: labelBy({
+answered: '',
+get_ok: ({ value, fresh }) => ['returns', valuePart(value), fresh === true && 'fresh'],
+error: ({ code }) => ['error:', `code ${code}`],
+}),
     properties: [honest],
   })
 }

@@ -1,18 +1,5 @@
 /** The cluster that answers run in: replicas whose lists are read after every event, and what each has heard of. */
-import {
-  answer,
-  byHand,
-  type Context,
-  defineProtocol,
-  type Message,
-  type Model,
-  makeModel,
-  type Protocol,
-  replicatedSet,
-  type ScriptedRun,
-  type TaskRule,
-  unrecorded,
-} from 'splitbrain/checks'
+import { answer, byHand, type Context, defineProtocol, formatValue, labelBy, type Message, type Model, makeModel, type Protocol, replicatedSet, type ScriptedRun, type TaskRule, unrecorded } from 'splitbrain/checks'
 import { rules } from './specification.ts'
 
 type Node = ReturnType<typeof answer>[string]
@@ -144,11 +131,13 @@ export function protocol(): Protocol {
       remove: { to: 'replica', fields: { element: 'milk' }, says: 'removes the element' },
       get: { to: 'replica', fields: {}, says: 'reads the list' },
     },
-    label(body) {
-      if (body.type === 'holds') return `holds ${list(body['value'])}`
-      if (body.type === 'get_ok') return Array.isArray(body['elements']) ? list(body['elements']) : 'get_ok'
-      return body['element'] === undefined ? body.type : `${body.type} ${nameOf(body['element'])}`
-    },
+label: labelBy({
+add: ({ element }) => ['add', formatValue(element)],
+remove: ({ element }) => ['remove', formatValue(element)],
+state: ['state'],
+get_ok: ({ elements }) => ['returns', formatValue(elements)],
+holds: ({ value }) => `holds ${list(value)}`,
+}),
     view: (state) => state as never,
     properties: replicatedSet(),
   })

@@ -1,16 +1,5 @@
 /** The cluster that answers run in: the learner's breaker, and a service of ours. */
-import {
-  type AnyProperty,
-  answer,
-  byHand,
-  defineNode,
-  defineProtocol,
-  type Model,
-  makeModel,
-  type Protocol,
-  property,
-  type ScriptedRun,
-} from 'splitbrain/checks'
+import { type AnyProperty, answer, byHand, defineNode, defineProtocol, formatValue, labelBy, type Model, makeModel, type Protocol, property, type ScriptedRun } from 'splitbrain/checks'
 import { rules } from './specification.ts'
 
 export interface Options {
@@ -63,7 +52,9 @@ export function protocol(): Protocol {
     requests: {
       call: { to: 'breaker', fields: { id: 'a1' }, says: 'calls the service through the breaker' },
     },
-    label: (body) => (body['id'] === undefined ? body.type : `${body.type} ${String(body['id'])}`),
+label: labelBy({
+result: ({ id, ok }) => [ok ? 'succeeded' : 'failed', formatValue(id)],
+}, ({ type, id }) => [type.replace('_', ' '), id !== undefined && formatValue(id)]),
     properties: [answered, honest],
   })
 }

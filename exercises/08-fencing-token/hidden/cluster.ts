@@ -1,17 +1,5 @@
 /** The cluster that answers run in: the learner's lock and store, and our workers. */
-import {
-  answer,
-  type Body,
-  byHand,
-  type Context,
-  defineNode,
-  defineProtocol,
-  type Model,
-  makeModel,
-  type Protocol,
-  property,
-  type ScriptedRun,
-} from 'splitbrain/checks'
+import { answer, type Body, byHand, type Context, defineNode, defineProtocol, labelBy, labels, type Model, makeModel, type Protocol, property, type ScriptedRun } from 'splitbrain/checks'
 import { rules } from './storeSpecification.ts'
 
 export interface ClusterOptions {
@@ -198,15 +186,7 @@ export function protocol(): Protocol {
         [store]: { role: 'store', peers: workers, config: {} },
       }
     },
-    label(body) {
-      const token = String(body['token'])
-      if (body.type === 'grant') return `grant ${token}`
-      if (body.type === 'read') return `read under ${token}`
-      if (body.type === 'value') return String(body['value'])
-      if (body.type === 'write') return `${String(body['value'])} under ${token}`
-      if (body.type === 'sold') return `sold ticket ${String(body['count'])}`
-      return body.type
-    },
+label: labelBy({ sold: ({ count }) => `sold ticket ${count}` }, labels.fencing),
     properties: [noLostUpdate, countedOnce, progress],
   })
 }

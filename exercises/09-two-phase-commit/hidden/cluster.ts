@@ -1,17 +1,5 @@
 /** The cluster that answers run in: one coordinator, its participants, and what must hold of them. */
-import {
-  type AnyProperty,
-  answer,
-  atomicCommit,
-  byHand,
-  commitLabel,
-  defineProtocol,
-  type Model,
-  makeModel,
-  type Protocol,
-  property,
-  type ScriptedRun,
-} from 'splitbrain/checks'
+import { type AnyProperty, answer, atomicCommit, byHand, defineProtocol, labels, type Model, makeModel, type Protocol, property, type ScriptedRun } from 'splitbrain/checks'
 
 /** How participants vote: all alike, or some by name. `any` leaves it to the run. */
 export type Votes = 'yes' | 'no' | 'any' | { readonly [name: string]: 'yes' | 'no' | 'any' }
@@ -46,9 +34,7 @@ export function protocol(): Protocol {
         ...Object.fromEntries(rms.map((name) => [name, own(name)])),
       }
     },
-    label: (body) =>
-      commitLabel(body) ??
-      (body.type === 'decision' || body.type === 'begin_ok' ? String(body['decision']) : body.type),
+label: labels.twoPhase,
     requests: { begin: { to: 'coordinator', fields: { tx: 't1' }, says: 'runs a transaction' } },
     properties: [...atomicCommit().filter((p) => p.name !== 'AC3'), commitValidity, promise, truth],
   })

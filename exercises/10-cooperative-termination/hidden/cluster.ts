@@ -1,19 +1,5 @@
 /** The cluster that answers run in: our coordinator, and participants of the learner. */
-import {
-  answer,
-  atomicCommit,
-  byHand,
-  type Context,
-  commitLabel,
-  defineNode,
-  defineProtocol,
-  type Model,
-  makeModel,
-  type OperationId,
-  type Protocol,
-  property,
-  type ScriptedRun,
-} from 'splitbrain/checks'
+import { answer, atomicCommit, byHand, type Context, defineNode, defineProtocol, labels, type Model, makeModel, type OperationId, type Protocol, property, type ScriptedRun } from 'splitbrain/checks'
 
 type Decision = 'commit' | 'abort'
 
@@ -119,9 +105,7 @@ export function protocol(): Protocol {
         ...Object.fromEntries(participants.map((name) => [name, own(name)])),
       }
     },
-    label: (body) =>
-      commitLabel(body) ??
-      (body.type === 'decision' || body.type === 'begin_ok' ? String(body['decision']) : body.type),
+label: labels.twoPhase,
     requests: { begin: { to: 'coordinator', fields: { tx: 't1' }, says: 'runs a transaction' } },
     properties: [...atomicCommit(), veto],
   })

@@ -1,17 +1,5 @@
 /** The cluster that answers run in: sites that may stop for good, and a perfect failure detector. */
-import {
-  answer,
-  atomicCommit,
-  byHand,
-  type Context,
-  commitLabel,
-  defineProtocol,
-  type Message,
-  type Model,
-  makeModel,
-  type Protocol,
-  type ScriptedRun,
-} from 'splitbrain/checks'
+import { answer, atomicCommit, byHand, type Context, defineProtocol, labels, type Message, type Model, makeModel, type Protocol, type ScriptedRun } from 'splitbrain/checks'
 
 export interface ClusterOptions {
   /** How many participants there are beside the first site. */
@@ -114,16 +102,7 @@ export function protocol(): Protocol {
       )
     },
     view: (state) => (state as unknown as Stoppable).answer as never,
-    label: (body) =>
-      body.type === 'decision'
-        ? String(body['decision'])
-        : body.type === 'down'
-          ? `${String(body['who'])} is down`
-          : body.type === 'state'
-            ? `state ${String(body['phase'])}`
-            : body.type === 'stop'
-              ? ''
-              : (commitLabel(body) ?? body.type),
+label: labels.threePhase,
     requests: { begin: { to: 'coordinator', fields: {}, says: 'runs the transaction' } },
     properties: atomicCommit(),
   })

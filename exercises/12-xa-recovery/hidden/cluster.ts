@@ -1,18 +1,16 @@
 /** The cluster that answers run in: our databases, and transaction managers of the learner. */
-import {
-  answer,
-  atomicCommit,
-  byHand,
-  type Context,
-  commitLabel,
-  defineNode,
-  defineProtocol,
-  type Model,
-  makeModel,
-  type Protocol,
-  property,
-  type ScriptedRun,
-} from 'splitbrain/checks'
+import { answer, atomicCommit, byHand, type Context, defineNode, defineProtocol, formatValue, labelBy, labels, type Model, makeModel, type Protocol, property, type ScriptedRun } from 'splitbrain/checks'
+
+export const label = labelBy({
+begin: ({ order }) => ['begin', `order ${formatValue(order)}`],
+prepared: ({ yes, tx }) => [yes ? 'XA_OK' : 'XA_RBROLLBACK', 'for xa_prepare', formatValue(tx)],
+settled: (body) => labels.xa({ ...body, type: 'answer' }),
+branches: ({ list }) => ['in doubt:', formatValue(list)],
+attach: ({ tx }) => ['attach', formatValue(tx)],
+detach: ({ tx }) => ['detach', formatValue(tx)],
+byHand: ({ decision }) => `${decision} by hand`,
+damage: ({ database }) => `damage at ${database}`,
+}, labels.xa)
 
 type Decision = 'commit' | 'abort'
 type Outcome = 'ok' | 'unknown' | 'committed by hand' | 'rolled back by hand'
@@ -167,14 +165,7 @@ export function protocol(): Protocol {
         says: 'an operator settles a branch',
       },
     },
-    label(body) {
-      if (body.type === 'byHand') return `${String(body['decision'])} by hand`
-      if (body.type === 'branches') return (body['list'] as readonly string[]).join(' ') || 'no branches'
-      if (body.type === 'settled') return String(body['outcome'])
-      if (body.type === 'prepared') return body['yes'] === true ? 'yes' : 'no'
-      if (body.type === 'damage') return `damage at ${String(body['database'])}`
-      return commitLabel(body) ?? body.type
-    },
+label,
     properties: [...atomicCommit('database'), reportedFirst],
   })
 }

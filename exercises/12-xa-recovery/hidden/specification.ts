@@ -8,6 +8,7 @@ import {
   transactionIds,
 } from '../../shared/atomicCommit.ts'
 import { DOWN_MS } from '../../shared/downtime.ts'
+import { label } from './cluster.ts'
 import { ModelDatabase, type Request, type Response, type Status } from './modelDatabase.ts'
 import { rules } from './rules.ts'
 
@@ -75,10 +76,7 @@ export const specification: Specification<In, Request, Output> = {
   restMs: 1,
   downMs: DOWN_MS,
   calls: 16_000,
-  label: (body) =>
-    [body['call'], body['outcome'] ?? body.type, body['tx'], body['yes'], body['list'] && `[${body['list']}]`]
-      .filter((part) => part !== undefined)
-      .join(' '),
+label,
   setup(trial, random) {
     const self = random.choose(['tm1', 'tm1', 'tm', 'tm10'])
     const peers = participantNames(random, [2, 1, 2, 3, 4])

@@ -1,19 +1,5 @@
 /** The cluster that answers run in: the learner's two ends, our broker between them, and what their disks are watched for. */
-import {
-  type AnyProperty,
-  answer,
-  byHand,
-  type Context,
-  defineNode,
-  defineProtocol,
-  type Message,
-  type Model,
-  makeModel,
-  messaging,
-  type Protocol,
-  property,
-  type ScriptedRun,
-} from 'splitbrain/checks'
+import { type AnyProperty, answer, byHand, type Context, defineNode, defineProtocol, formatValue, labelBy, labels, type Message, type Model, makeModel, messaging, type Protocol, property, type ScriptedRun } from 'splitbrain/checks'
 
 export interface ClusterOptions {
   /** Whether orders may be paid: `yes`, `no`, or `any`, which leaves it to the run. */
@@ -222,16 +208,11 @@ export function protocol(): Protocol {
       stock: { role: 'consumer', peers: ['broker'], config: { closed, pieces } },
     }),
     requests: { pay: { to: 'producer', fields: { tx: 't1', poison: false }, says: 'pays for an order' } },
-    label(body) {
-      if (body.type === 'decide') return `paid ${nameOf(body['tx'])}`
-      if (body.type === 'effect')
-        return Number(body['times']) === 1
-          ? `shipped ${nameOf(body['id'])}`
-          : `shipped ${nameOf(body['id'])} ${String(body['times'])} times`
-      if (body.type === 'pay_ok') return String(body['decision'])
-      if (body.type === 'event') return `event ${nameOf(body['tx'])} attempt ${String(body['attempt'])}`
-      return body['tx'] === undefined ? body.type : `${body.type} ${nameOf(body['tx'])}`
-    },
+label: labelBy({
+event: ({ tx, attempt }) => ['event', formatValue(tx), `attempt ${attempt}`],
+decide: ({ tx }) => `paid ${nameOf(tx)}`,
+effect: ({ id, times }) => (times === 1 ? `shipped ${nameOf(id)}` : `shipped ${nameOf(id)} ${times} times`),
+}, labels.outbox),
     view(state, role) {
       return role === 'broker' ? {} : (state as never)
     },

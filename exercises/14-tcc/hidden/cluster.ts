@@ -1,17 +1,5 @@
 /** The cluster that answers run in: our app, which coordinates purchases, and the learner's bank. */
-import {
-  answer,
-  byHand,
-  type Context,
-  defineNode,
-  defineProtocol,
-  type Model,
-  makeModel,
-  type OperationId,
-  type Protocol,
-  property,
-  type ScriptedRun,
-} from 'splitbrain/checks'
+import { answer, byHand, type Context, defineNode, defineProtocol, labelBy, labels, type Model, makeModel, type OperationId, type Protocol, property, type ScriptedRun } from 'splitbrain/checks'
 
 type Decision = 'confirm' | 'cancel'
 
@@ -211,12 +199,7 @@ export function protocol(): Protocol {
         [last]: { role: 'bank', peers: apps, config: { balance } },
       }
     },
-    label(body) {
-      if (body.type === 'account') return `${String(body['available'])} available`
-      if (body.type === 'purchase') return body['over'] === true ? '' : String(body['phase'])
-      if (body.type === 'begin_ok') return String(body['outcome'])
-      return body.type === 'try' ? `try ${String(body['amount'])}` : body.type
-    },
+label: labelBy({ purchase: ({ over, phase }) => (over ? '' : `${phase}`) }, labels.tcc),
     requests: {
       begin: {
         to: 'app',

@@ -1,18 +1,5 @@
 /** The cluster that answers run in: the learner's orchestrator, and services that keep their side of the bargain. */
-import {
-  type AnyProperty,
-  answer,
-  byHand,
-  type Context,
-  defineNode,
-  defineProtocol,
-  type Model,
-  makeModel,
-  type Protocol,
-  property,
-  type ScriptedRun,
-  sagaProperties,
-} from 'splitbrain/checks'
+import { type AnyProperty, answer, byHand, type Context, defineNode, defineProtocol, labelBy, labels, type Model, makeModel, type Protocol, property, type ScriptedRun, sagaProperties } from 'splitbrain/checks'
 
 export interface ClusterOptions {
   readonly services?: number
@@ -169,11 +156,7 @@ export function protocol(): Protocol {
         ]),
       ),
     requests: { begin: { to: 'orchestrator', fields: { saga: 't' }, says: 'begins a saga' } },
-    label(body) {
-      if (body.type === 'step') return body['times'] === 1 ? 'step done' : ''
-      if (body.type === 'saga' || body.type === 'begin_ok') return String(body['outcome'])
-      return body.type
-    },
+label: labelBy({ step: ({ times }) => (times === 1 ? 'step done' : '') }, labels.saga),
     view: (state, role) => (role === 'service' ? {} : (state as never)),
     properties: [...sagaProperties(), truth, noWayBack],
   })

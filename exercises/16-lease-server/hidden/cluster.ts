@@ -1,17 +1,13 @@
 /** The cluster that answers run in: the learner's server, and our caches. */
-import {
-  answer,
-  byHand,
-  type Context,
-  defineNode,
-  defineProtocol,
-  linearizableRegister,
-  type Message,
-  type Model,
-  makeModel,
-  type Protocol,
-  type ScriptedRun,
-} from 'splitbrain/checks'
+import { answer, byHand, type Context, defineNode, defineProtocol, formatValue, labelBy, linearizableRegister, type Message, type Model, makeModel, type Protocol, type ScriptedRun, valuePart } from 'splitbrain/checks'
+
+export const label = labelBy({
+fetch: ({ id }) => ['fetch', `id ${id}`],
+grant: ({ value, id }) => ['lease granted', `on ${valuePart(value)}`, `id ${id}`],
+recall: ({ id }) => ['recall lease', `id ${id}`],
+approve: ({ id }) => ['approve write', `id ${id}`],
+read: ({ value }) => `reads ${formatValue(value)}`,
+})
 
 export interface ClusterOptions {
   readonly termMs?: number
@@ -108,13 +104,7 @@ export function protocol(): Protocol {
       put: { to: 'server', fields: { value: 'A' }, says: 'writes the value' },
       get: { to: 'cache', fields: {}, says: 'reads the value' },
     },
-    label(body) {
-      if (body.type === 'get_ok') return body['value'] === null ? 'nothing' : String(body['value'])
-      if (body.type === 'read') return `reads ${body['value'] === null ? 'nothing' : String(body['value'])}`
-      return body['value'] === undefined || body['value'] === null
-        ? body.type
-        : `${body.type} ${String(body['value'])}`
-    },
+label,
     properties: [linearizableRegister],
   })
 }

@@ -1,6 +1,7 @@
 /** The rules of the task, and a monitor that tracks the leases, the waiting requests and the value. */
 import { move, type Random, type Specification } from 'splitbrain/checks'
 import { type Deadline, movingDeadlines } from '../../shared/movingDeadlines.ts'
+import { label } from './cluster.ts'
 
 export const rules = {
   grant: {
@@ -109,11 +110,7 @@ export const specification: Specification<In, Out, never> = {
   restMs: 5100,
   downMs: [0, 0, 30, 700, 6000],
   calls: 13_000,
-  label: ({ type, id, value }) =>
-    [type, id, value]
-      .filter((part) => part !== undefined)
-      .map(String)
-      .join(' '),
+label,
   setup(trial, random) {
     const termMs = random.choose([1000, 300, 100, 5000])
     const drift = random.choose([0.1, 0, 0.01, 0.3, 0.5])

@@ -1,18 +1,5 @@
 /** The cluster that answers run in: sites whose rows are read after every event, and announced. */
-import {
-  answer,
-  byHand,
-  type Context,
-  defineProtocol,
-  gossipProperties,
-  type Message,
-  type Model,
-  makeModel,
-  type Protocol,
-  type ScriptedRun,
-  type TaskRule,
-  unrecorded,
-} from 'splitbrain/checks'
+import { answer, byHand, type Context, defineProtocol, formatValue, gossipProperties, labelBy, type Message, type Model, makeModel, type Protocol, type ScriptedRun, type TaskRule, unrecorded } from 'splitbrain/checks'
 import type { Blame } from '../../shared/drivenCluster.ts'
 import { missedChange } from './missedChange.ts'
 import { rules } from './specification.ts'
@@ -91,14 +78,11 @@ export function protocol(): Protocol {
       delete: { to: 'site', fields: { key: 'x' }, says: 'deletes the key' },
       get: { to: 'site', fields: { key: 'x' }, says: 'reads the value' },
     },
-    label(body) {
-      if (body.type === 'holds')
-        return `holds ${(body['value'] as readonly string[]).map(rowText).join(' ') || 'nothing'}`
-      if (body.type === 'get') return `get ${body['key'] || '""'}`
-      if (body.type === 'get_ok') return body['value'] === null ? 'not there' : words(`${body['value']}`)
-      if (body.type === 'put') return rowText(`${body['key'] || '""'}=${body['value']}`)
-      return body.type === 'delete' ? `delete ${body['key']}` : body.type
-    },
+label: labelBy({
+get: ({ key }) => ['get', formatValue(key)],
+delete: ({ key }) => ['delete', formatValue(key)],
+holds: ({ value }) => `holds ${(value as readonly string[]).map(rowText).join(' ') || 'nothing'}`,
+}),
     view: (state) => state as never,
     properties: gossipProperties(),
   })

@@ -1,16 +1,5 @@
 /** The cluster that answers run in: members that are all the answer's, and what they announce about each other. */
-import {
-  answer,
-  byHand,
-  type Context,
-  defineProtocol,
-  type Model,
-  makeModel,
-  type Protocol,
-  property,
-  type ScriptedRun,
-  type TaskRule,
-} from 'splitbrain/checks'
+import { answer, byHand, type Context, defineProtocol, labelBy, labels, type Model, makeModel, type Protocol, property, type ScriptedRun, type TaskRule } from 'splitbrain/checks'
 
 export type Status = 'alive' | 'suspect' | 'dead'
 export type Entry = { readonly status: Status; readonly incarnation: number }
@@ -82,11 +71,7 @@ export function protocol(): Protocol {
         },
       },
     }),
-    label(body) {
-      if (body.type === 'lists') return `${body['member']} is ${body['status']}`
-      if (body.type === 'begin') return 'begins again'
-      return body.type === 'ask' || body.type === 'heard' ? `${body.type} ${body['member']}` : body.type
-    },
+label: labelBy({ begin: 'begins again' }, labels.swim),
     view: (state) => state as never,
     properties: [trusted, suspectFirst],
   })

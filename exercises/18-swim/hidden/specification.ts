@@ -1,5 +1,5 @@
 /** Drives one member with generated news, replies and silences, while a monitor watches it. */
-import { type Body, type Json, move, type Random, type ScriptedRun, type Specification } from 'splitbrain/checks'
+import { type Body, type Json, labels, move, type Random, type ScriptedRun, type Specification } from 'splitbrain/checks'
 import { type Entry, type News, type Status, start } from './cluster.ts'
 import { type Lists, type Message, Monitor, type Request, STATUSES } from './monitor.ts'
 import { rules } from './rules.ts'
@@ -51,13 +51,7 @@ export const specification = (stage: 'faults' | 'long outage'): Specification<Me
   waitsMs: stage === 'faults' ? [40, 310, 700, 1000, 2900] : [],
   restMs: 1300,
   calls: stage === 'faults' ? 13_000 : 1,
-  label({ type, member, status, news }) {
-    if (type === 'lists') return `${member} is ${status}`
-    const entries = Object.entries((news ?? {}) as News)
-      .filter(([, one]) => one?.status !== 'alive' || one.incarnation !== 0)
-      .map(([name, one]) => `${name}:${one?.status}@${one?.incarnation}`)
-    return [type, member ?? [], ...entries].flat().join(' ')
-  },
+label: labels.swim,
   setup(trial, random) {
     const names = stage === 'faults' ? random.choose(CLUSTERS) : CLUSTERS[0]!
     const self = random.choose(names)

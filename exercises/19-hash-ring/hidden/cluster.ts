@@ -1,17 +1,5 @@
 /** The ring that answers are, what must hold of it, and a plain ring to compare it with. */
-import {
-  type AnyProperty,
-  answer,
-  type Body,
-  byHand,
-  defineProtocol,
-  type Json,
-  makeModel,
-  type Protocol,
-  property,
-  type ScriptedRun,
-  type TaskRule,
-} from 'splitbrain/checks'
+import { type AnyProperty, answer, type Body, byHand, defineProtocol, formatValue, type Json, labelBy, makeModel, type Protocol, property, type ScriptedRun, type TaskRule } from 'splitbrain/checks'
 
 /** By node, its points. */
 export type Points = { readonly [node: string]: readonly number[] }
@@ -30,12 +18,12 @@ export function protocol(): Protocol {
       remove: { to: 'ring', fields: { node: 'a' }, says: 'removes a node' },
       locate: { to: 'ring', fields: { place: 50, copies: 1 }, says: 'looks up the nodes for a place' },
     },
-    label(body) {
-      if (body.type === 'locate') return `${body['copies']} at ${body['place']}?`
-      if (body.type === 'locate_ok') return String(body['nodes']) || 'nobody'
-      if (body.type === 'add') return `add ${body['node']} at ${String(body['points']) || 'no place'}`
-      return body.type === 'remove' ? `remove ${body['node']}` : body.type
-    },
+label: labelBy({
+add: ({ node, points }) => ['add', `${node}`, `at positions ${formatValue(points)}`],
+remove: ({ node }) => ['remove', `${node}`],
+locate: ({ place, copies }) => ['locate', `position ${place}, ${copies} copies`],
+locate_ok: ({ nodes }) => ['returns', formatValue(nodes)],
+}),
     properties: [kept],
   })
 }

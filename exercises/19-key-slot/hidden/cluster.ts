@@ -1,16 +1,5 @@
 /** The cluster that answers run in: the learner's client, our servers, and a plain way to compute a slot. */
-import {
-  type AnyProperty,
-  answer,
-  byHand,
-  type Context,
-  defineNode,
-  defineProtocol,
-  makeModel,
-  type Protocol,
-  property,
-  type ScriptedRun,
-} from 'splitbrain/checks'
+import { type AnyProperty, answer, byHand, type Context, defineNode, defineProtocol, formatValue, labelBy, labels, makeModel, type Protocol, property, type ScriptedRun } from 'splitbrain/checks'
 
 const SLOTS = 16384
 
@@ -187,16 +176,10 @@ export function protocol(): Protocol {
         says: 'moves the slot of a key to a server',
       },
     },
-    label(body) {
-      const key = String(body['key'] ?? '')
-        .replace(body.type === 'slot' ? '' : '{ann}', '')
-        .replace(/[^ -~]/gu, '.')
-      if (body.type === 'get') return body['asking'] === true ? `ASKING ${key}` : `get ${key}`
-      if (body.type === 'moved' || body.type === 'ask') return `${body.type.toUpperCase()} ${body['to']}`
-      if (body.type === 'value' || body.type === 'get_ok') return String(body['value'] ?? 'nothing')
-      if (body.type === 'slot_ok') return `slot ${body['slot']}`
-      return key === '' ? body.type : `${body.type} ${key}`
-    },
+label: labelBy({
+slot: ({ key }) => ['KEYSLOT', formatValue(key).replace(/[^ -~]/gu, '.')],
+slot_ok: ({ slot }) => ['returns', `slot ${slot}`],
+}, labels.hashSlots),
     properties: [found, answered],
   })
 }

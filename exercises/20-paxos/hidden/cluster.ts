@@ -1,18 +1,5 @@
 /** The cluster for the checks: the answer's proposers and acceptors, and their properties. */
-import {
-  type AnyProperty,
-  answer,
-  type Body,
-  byHand,
-  consensus,
-  defineProtocol,
-  type Json,
-  type Model,
-  makeModel,
-  type Protocol,
-  property,
-  type ScriptedRun,
-} from 'splitbrain/checks'
+import { type AnyProperty, answer, type Body, byHand, consensus, defineProtocol, type Json, labels, type Model, makeModel, type Protocol, property, type ScriptedRun } from 'splitbrain/checks'
 import { countSenders } from '../../shared/countSenders.ts'
 
 export interface ClusterOptions {
@@ -133,13 +120,7 @@ export function protocol(): Protocol {
       },
     },
     // The ballot comes first, because a column may be narrow.
-    label(body) {
-      const { type, ballot } = body
-      const report = body['vval'] === null ? null : `${String(body['vval'])}@${String(body['vballot'])}`
-      const value = type === 'promise' ? report : body['value']
-      const words = ballot === undefined ? [type, value] : [ballot, value, type]
-      return words.filter((word) => word !== null && word !== undefined).join(' ')
-    },
+label: labels.paxos,
     properties: [...agreement, validity, truth, answered],
   })
 }

@@ -1,18 +1,5 @@
 /** The cluster for the checks: the answer's coordinator, the given acceptors, and their properties. */
-import {
-  type AnyProperty,
-  answer,
-  byHand,
-  type Context,
-  defineNode,
-  defineProtocol,
-  type Json,
-  type Model,
-  makeModel,
-  type Protocol,
-  property,
-  type ScriptedRun,
-} from 'splitbrain/checks'
+import { type AnyProperty, answer, byHand, type Context, defineNode, defineProtocol, type Json, labelBy, labels, type Model, makeModel, type Protocol, property, type ScriptedRun } from 'splitbrain/checks'
 import { namesOf } from '../../shared/paxosAcceptors.ts'
 import { rules } from './specification.ts'
 
@@ -142,12 +129,7 @@ export function protocol(): Protocol {
       }
     },
     requests: { propose: { to: 'acceptor', fields: { value: 'A' }, says: 'asks an acceptor for its vote' } },
-    label(body) {
-      const { type, ballot, value } = body
-      if (type === 'promise' && body['vval'] !== null)
-        return `promise ${String(body['vval'])}@${String(body['vballot'])}`
-      return [type, ballot, value].filter((word) => word !== undefined).join(' ')
-    },
+label: labelBy({ vote: ({ value, ballot }) => `votes for ${value} in ballot ${ballot}` }, labels.paxos),
     properties: [oneValue, decides],
   })
 }

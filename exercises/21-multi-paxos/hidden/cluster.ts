@@ -1,17 +1,5 @@
 /** The cluster for the checks, in which every server runs the answer, and the properties of its log. */
-import {
-  type AnyProperty,
-  answer,
-  type Body,
-  byHand,
-  defineProtocol,
-  type Json,
-  type Model,
-  makeModel,
-  type Protocol,
-  property,
-  type ScriptedRun,
-} from 'splitbrain/checks'
+import { type AnyProperty, answer, type Body, byHand, defineProtocol, type Json, labels, type Model, makeModel, type Protocol, property, type ScriptedRun } from 'splitbrain/checks'
 import { rules } from './rules.ts'
 
 /** Formats a command for a message. */
@@ -119,17 +107,7 @@ export function protocol(): Protocol {
       },
       submit: { to: 'server', fields: { command: 'x' }, says: 'submits a command to the log' },
     },
-    label(body) {
-      const { type, ballot, slot } = body
-      if (type === 'submit') return `submit ${words(body['command'])}`
-      if (type === 'submit_ok') return `ok, at ${String(body['index'])}`
-      if (type === 'error') return 'not the leader'
-      if (type === 'apply') return `apply ${String(body['index'])}: ${words(body['command'])}`
-      const command = body['command'] === undefined ? '' : `=${words(body['command'])}`
-      return [type, ballot, slot === undefined ? undefined : `${String(slot)}${command}`]
-        .filter((word) => word !== undefined)
-        .join(' ')
-    },
+label: labels.multiPaxos,
     properties: [oneLog, answered],
   })
 }

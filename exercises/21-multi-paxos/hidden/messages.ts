@@ -1,5 +1,5 @@
 /** The messages and outputs of a server, as the specifications see them. */
-import type { Body, Specification } from 'splitbrain/checks'
+import { labelBy, labels, type Specification } from 'splitbrain/checks'
 import type { Vote as AnyVote } from '../../shared/paxosAcceptors.ts'
 
 export type Command = string | null
@@ -40,11 +40,4 @@ export const describe = (command: Command): string => (command === null ? 'a no-
 export const lastSlot = (votes: readonly Vote[]): number => Math.max(0, ...votes.map(({ slot }) => slot))
 export const slotsUpTo = (last: number): number[] => Array.from({ length: last }, (_, i) => i + 1)
 
-/** Formats a message for the timeline: `accept 7 2="a"` proposes "a" for slot 2 in ballot 7. */
-export function label({ type, ballot, slot, index, command, votes, code }: Body): string {
-  const entry = [slot ?? index, JSON.stringify(command)].filter((part) => part !== undefined).join('=')
-  const reported = Array.isArray(votes)
-    ? votes.map((vote: Vote | null) => `${vote?.slot}=${JSON.stringify(vote?.command)}@${vote?.ballot}`)
-    : []
-  return [type, ballot ?? code ?? '', entry, ...reported].filter((word) => word !== '').join(' ')
-}
+export const label = labelBy({ error: ({ code }) => ['error:', `code ${code}`] }, labels.multiPaxos)

@@ -1,16 +1,5 @@
 /** The cluster that answers run in: servers that are all the answer's, and what must hold of their elections. */
-import {
-  type AnyProperty,
-  answer,
-  byHand,
-  defineProtocol,
-  electionSafety,
-  type Model,
-  makeModel,
-  type Protocol,
-  property,
-  type ScriptedRun,
-} from 'splitbrain/checks'
+import { type AnyProperty, answer, byHand, defineProtocol, electionSafety, labels, type Model, makeModel, type Protocol, property, type ScriptedRun } from 'splitbrain/checks'
 
 /** Term and index of the last entry of a server's log. */
 export interface Last {
@@ -53,13 +42,7 @@ export function protocol(): Protocol {
           { role: 'server', peers: names.filter((other) => other !== name), config: params },
         ]),
       ),
-    label(body) {
-      const term = String(body['term'])
-      if (body.type === 'elected') return `leader of T${term}`
-      if (body.type === 'RequestVoteResult')
-        return `${body['voteGranted'] === true ? 'vote' : 'no vote'} T${term}`
-      return `${body.type} T${term}`
-    },
+label: labels.raft,
     properties: [electionSafety],
   })
 }

@@ -1,18 +1,5 @@
 /** The cluster that answers run in: servers that are all the answer's, and what must hold of their logs. */
-import {
-  type AnyProperty,
-  answer,
-  byHand,
-  defineProtocol,
-  electionSafety,
-  leaderCompleteness,
-  type Model,
-  makeModel,
-  type Protocol,
-  property,
-  type ScriptedRun,
-  stateMachineSafety,
-} from 'splitbrain/checks'
+import { type AnyProperty, answer, byHand, defineProtocol, electionSafety, labels, leaderCompleteness, type Model, makeModel, type Protocol, property, type ScriptedRun, stateMachineSafety } from 'splitbrain/checks'
 import { rules } from './rules.ts'
 
 export const ELECTION_MS = 150
@@ -109,22 +96,7 @@ export function protocol(): Protocol {
     requests: {
       submit: { to: 'server', fields: { command: 'x' }, says: 'submits a command to the log' },
     },
-    label(body) {
-      const term = String(body['term'])
-      if (body.type === 'submit') return `submit ${String(body['command'])}`
-      if (body.type === 'submit_ok') return `ok, at ${String(body['index'])}`
-      if (body.type === 'error') return 'not the leader'
-      if (body.type === 'elected') return `leader of T${term}`
-      if (body.type === 'commit') return `commit ${String(body['index'])}`
-      if (body.type === 'apply') return `apply ${String(body['index'])}: ${String(body['command'])}`
-      if (body.type === 'RequestVoteResult')
-        return `${body['voteGranted'] === true ? 'vote' : 'no vote'} T${term}`
-      if (body.type === 'AppendEntriesResult')
-        return `${body['success'] === true ? 'ok' : 'no'} ${String(body['index'])}`
-      if (body.type !== 'AppendEntries') return `${body.type} T${term}`
-      const entries = (body['entries'] ?? []) as readonly { readonly command?: unknown }[]
-      return `Append ${String(body['prevLogIndex'])}+${entries.map((e) => String(e.command)).join(' ')}`
-    },
+label: labels.raft,
     properties: [electionSafety, leaderCompleteness, stateMachineSafety, promise, inOrder],
   })
 }

@@ -10,6 +10,7 @@ import {
   type Protocol,
   type ScriptedRun,
 } from 'splitbrain/checks'
+import { raftLabel } from '../../shared/raftMessages.ts'
 import { rules } from './specification.ts'
 
 const ELECTION_MS = 150
@@ -61,13 +62,7 @@ export function protocol(): Protocol {
       put: { to: 'server', fields: { value: 'a' }, says: 'writes the register, at the leader' },
       get: { to: 'server', fields: {}, says: 'reads the register, at any server' },
     },
-    label(body) {
-      const { type, term, value } = body
-      if (type === 'put') return `put ${String(value)}`
-      if (type === 'get_ok') return value === null ? '(empty)' : String(value)
-      if (type === 'elected') return `leader of T${String(term)}`
-      return typeof term === 'number' ? `${type} T${term}` : type
-    },
+label: raftLabel,
     properties: [linearizable],
   })
 }

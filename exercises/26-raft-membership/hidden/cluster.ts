@@ -1,23 +1,5 @@
 /** The cluster that answers run in: servers with the Raft of the course, which ask the answer about their members. */
-import {
-  answer,
-  type Body,
-  byHand,
-  type Context,
-  canonicalText,
-  defineProtocol,
-  isRecorded,
-  type Json,
-  type Membership,
-  type Message,
-  type Model,
-  makeModel,
-  membersServer,
-  type Protocol,
-  raftMembers,
-  type ScriptedRun,
-  unrecorded,
-} from 'splitbrain/checks'
+import { answer, type Body, byHand, type Context, canonicalText, defineProtocol, isRecorded, type Json, labels, type Membership, type Message, type Model, makeModel, membersServer, type Protocol, raftMembers, type ScriptedRun, unrecorded } from 'splitbrain/checks'
 
 type Node = ReturnType<typeof answer>[string]
 type Handler = (state: unknown, message: Message, ctx: Context) => unknown
@@ -173,7 +155,7 @@ function questionModel(self: string): Model {
       cluster: [self],
       roles: () => ({ membership: stateless() }),
       properties: [],
-      label: ({ type, ...rest }) => `${type} ${Object.values(rest).map(textOf).join(' ')}`,
+label: labels.raftKeyValue,
     }),
   )
 }
@@ -193,7 +175,6 @@ export function stateless(): Node {
   return { start: () => ({}), on: Object.fromEntries(handlers) }
 }
 
-const textOf = (value: Json) => (typeof value === 'object' ? canonicalText(value) : String(value))
 
 /** True if these servers are a majority of each group. */
 export function decides(servers: readonly string[], groups: readonly (readonly string[])[]): boolean {

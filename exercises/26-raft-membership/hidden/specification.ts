@@ -1,5 +1,5 @@
 /** The rules of the task, and a monitor that asks about every configuration along a series of changes. */
-import { type Body, type Json, move, type Random, type Specification, type Trial } from 'splitbrain/checks'
+import { type Body, type Json, labelBy, move, type Random, type Specification, type Trial } from 'splitbrain/checks'
 import { drawNames } from '../../shared/raftElectorate.ts'
 import { decides, stateless, subsetsOf } from './cluster.ts'
 
@@ -328,15 +328,16 @@ export const specification: Specification = {
   waitsMs: [],
   restMs: 0,
   calls: 5000,
-  label({ type, configurations, commitIndex, wanted, term, committedTerm, groups, members, may }) {
-    if (type === 'groups_ok') return (groups as readonly Names[]).map(text).join('+')
-    if (type === 'mayLead_ok') return may ? 'may lead' : 'may not lead'
-    if (type === 'next_ok') return members ? text(members as Names) : 'wait'
-    const latest = (configurations as readonly Configuration[] | undefined)?.at(-1)
-    if (latest === undefined) return type
-    const goal = type === 'next' ? ` of T${committedTerm} in T${term}, wanted ${text(wanted as Names)}` : ''
-    return `${type} ${text(latest.members)}@${latest.index}, commit ${commitIndex}${goal}`
-  },
+label: labelBy({
+groups_ok: ({ groups }) => ['returns', (groups as readonly Names[]).map(text).join(' and ')],
+mayLead_ok: ({ may }) => ['returns', may ? 'may lead' : 'may not lead'],
+next_ok: ({ members }) => ['returns', members ? text(members as Names) : 'wait'],
+}, ({ type, configurations, commitIndex, wanted, term, committedTerm }) => {
+const latest = (configurations as readonly Configuration[] | undefined)?.at(-1)
+if (latest === undefined) return type
+const goal = type === 'next' ? [`committed in term ${committedTerm}`, `term ${term}`, `wanted ${text(wanted as Names)}`] : []
+return [type, `${text(latest.members)} at index ${latest.index}`, `commitIndex ${commitIndex}`, ...goal]
+}),
   setup(trial, random) {
     const names = drawNames(random, [4, 5, 3, 2, 6, 7])
     const [self, ...peers] = names

@@ -15,6 +15,7 @@ import {
   type ScriptedRun,
   stateMachineSafety,
 } from 'splitbrain/checks'
+import { raftLabel } from '../../shared/raftMessages.ts'
 import { rules } from './rules.ts'
 
 /** Only reads and writes go through the log. Other requests are questions of the checks. */
@@ -78,19 +79,7 @@ export function protocol(): Protocol {
       },
       members: { to: 'server', fields: { members: ['n1', 'n2', 'n3'] }, says: 'sets the members' },
     },
-    label(body) {
-      const { type } = body
-      const index = String(body['index'])
-      if (type === 'write') return `${String(body['key'])}=${JSON.stringify(body['value'])}`
-      if (type === 'read' || type === 'peek') return `${String(body['key'])}?`
-      if (type === 'read_ok' || type === 'peek_ok') return JSON.stringify(body['value'])
-      if (type === 'elected') return `leader of T${String(body['term'])}`
-      if (type === 'commit') return `commit ${index}`
-      if (type === 'apply') return `apply ${index}`
-      if (type === 'AppendEntriesResult') return `${body['success'] === true ? 'ok' : 'no'} ${index}`
-      if (type !== 'AppendEntries') return type
-      return `Append ${String(body['prevLogIndex'])}+${(body['entries'] as readonly Json[] | undefined)?.length ?? 0}`
-    },
+label: raftLabel,
     properties: [...safety, linearizable],
   })
 }

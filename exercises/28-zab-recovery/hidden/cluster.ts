@@ -1,16 +1,6 @@
 /** The cluster for the checks, in which every server runs the answer. */
-import {
-  answer,
-  byHand,
-  defineProtocol,
-  type Model,
-  makeModel,
-  type Protocol,
-  property,
-  type ScriptedRun,
-  stateMachineSafety,
-} from 'splitbrain/checks'
-import { type History, type Report, type Transaction, zxid } from './history.ts'
+import { answer, byHand, defineProtocol, labels, type Model, makeModel, type Protocol, property, type ScriptedRun, stateMachineSafety } from 'splitbrain/checks'
+import { type History, type Report, zxid } from './history.ts'
 
 /** `1.1 a, 1.2 b` */
 export const textOf = (history: History) => history.map((one) => `${zxid(one)} ${one.command}`).join(', ')
@@ -76,22 +66,10 @@ export function protocol(): Protocol {
     },
     wire: 'fifo',
     properties: [stateMachineSafety, allApply],
-    label(body) {
-      const { type, epoch, history, next, length } = body
-      if (type === 'newEpoch') return `epoch ${String(epoch)}?`
-      if (type === 'ackEpoch') return `${String(body['synced'])}: ${idsOf(history)}`
-      if (type === 'newLeader') return `sync ${idsOf(history)}`
-      if (type === 'propose') return textOf([next as Transaction])
-      if (type === 'ack' || type === 'commit') return `${type} ${String(length)}`
-      if (type === 'apply') return `apply ${String(body['command'])}`
-      if (type === 'elected') return `leads epoch ${String(epoch)}`
-      return type === 'submit' ? `submit ${String(body['command'])}` : type
-    },
+label: labels.zab,
   })
 }
 
-const idsOf = (history: unknown) =>
-  Array.isArray(history) ? (history as History).map(zxid).join(' ') || 'nothing' : 'no history'
 
 export interface ClusterOptions {
   readonly servers?: number

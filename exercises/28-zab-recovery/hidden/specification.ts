@@ -1,8 +1,8 @@
 /** Drives one server through its own elections and the epochs of other leaders. */
-import { type Body, move, type Random } from 'splitbrain/checks'
+import { type Body, type Label, labels , move, type Random } from 'splitbrain/checks'
 import { HandlerDuties } from '../../shared/handlerDuties.ts'
 import { waitUntil } from '../../shared/waitUntil.ts'
-import { type History, idsOf, type Transaction, zxid } from './history.ts'
+import { type History, idsOf, } from './history.ts'
 import { LINGER_MS } from './leaderMonitor.ts'
 import { type In, outputs, type ServerSpecification, sends } from './messages.ts'
 import { ELECTION_MS, Monitor } from './monitor.ts'
@@ -13,29 +13,9 @@ import { Storage } from './storage.ts'
 /** Few different commands, so that entries with different zxids often have the same one. */
 const COMMANDS = ['a', 'a', 'b', '']
 
-function label({
-  type,
-  epoch,
-  synced,
-  history,
-  next,
-  length,
-  committed,
-  index,
-  code,
-  command,
-}: Body): string {
-  const words = [
-    type,
-    epoch ?? index ?? code,
-    synced === undefined ? undefined : `synced=${synced}`,
-    Array.isArray(history) ? idsOf(history as History) : undefined,
-    next ? zxid(next as Transaction) : undefined,
-    length === undefined ? undefined : `length=${length}`,
-    committed ? `committed=${committed}` : undefined,
-    JSON.stringify(command),
-  ]
-  return words.filter((word) => word !== undefined).join(' ')
+/** A history is shown whole, because a wrong one may end with the right zxid. */
+function label(body: Body): Label {
+  return [labels.zab(body), Array.isArray(body['history']) && body['history'].length > 1 && `history ${idsOf(body['history'] as History)}`].flat()
 }
 
 export const specification: ServerSpecification = {

@@ -1,16 +1,5 @@
 /** The cluster that answers run in: the service and the store are ours, and the workers are the answer's. */
-import {
-  answer,
-  byHand,
-  type Context,
-  defineNode,
-  defineProtocol,
-  type Model,
-  makeModel,
-  type Protocol,
-  property,
-  type ScriptedRun,
-} from 'splitbrain/checks'
+import { answer, byHand, type Context, defineNode, defineProtocol, labelBy, labels, type Model, makeModel, type Protocol, property, type ScriptedRun } from 'splitbrain/checks'
 
 export const SESSION_MS = 300
 
@@ -207,13 +196,7 @@ export function protocol(): Protocol {
     },
     requests: { put: { to: 'worker', fields: { value: 'A' }, says: 'writes a value under the lock' } },
     properties: [inTurn, written, served],
-    label(body) {
-      const { type, number, token } = body
-      if (type === 'nodes') return (body['numbers'] as readonly number[]).join(' ') || 'none'
-      if (type === 'first') return `${String(number)} has the lock`
-      if (type === 'write') return `${String(body['value'])} under ${String(token)}`
-      return [type, number ?? token].filter((one) => one !== undefined).join(' ')
-    },
+label: labelBy({ first: ({ number }) => `lock-${number} has the lock` }, labels.lockRecipe),
   })
 }
 

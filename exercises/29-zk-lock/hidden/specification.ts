@@ -1,5 +1,5 @@
 /** A monitor for one worker, and a network that is faulty in some moves and healthy in others. */
-import { move, type Random, type Specification } from 'splitbrain/checks'
+import { labels, move, type Random, type Specification } from 'splitbrain/checks'
 import { rules } from './rules.ts'
 import { type Reply, type Request, Servers } from './servers.ts'
 
@@ -46,10 +46,7 @@ export const specification: Specification<In, Out, never> = {
   restMs: 1,
   downMs: [1, 1, 700],
   calls: 15_000,
-  label: ({ type, ...fields }) =>
-    [type, ...['number', 'numbers', 'token', 'value', 'session'].flatMap((name) => fields[name] ?? [])].join(
-      ' ',
-    ),
+label: (body) => [labels.lockRecipe(body), body['session'] !== undefined && `session ${body['session']}`].flat(),
   setup(trial, random) {
     const sessionMs = random.choose([300, 300, 600])
     const [service, store] = random.choose([

@@ -1,16 +1,18 @@
 /** The cluster that answers run in: the learner's programs, and our oracle and rows. */
-import {
-  answer,
-  defineNode,
-  defineProtocol,
-  type Json,
-  type Model,
-  makeModel,
-  type Protocol,
-  property,
-  type ScriptedRun,
-} from 'splitbrain/checks'
+import { answer, defineNode, defineProtocol, formatValue, type Json, labelBy, type Model, makeModel, type Protocol, property, type ScriptedRun } from 'splitbrain/checks'
 import { rules } from './rules.ts'
+
+export const label = labelBy({
+add: ({ item, rows }) => ['add', formatValue(item), `to rows ${formatValue(rows)}`],
+show: ({ rows }) => ['show', `rows ${formatValue(rows)}`],
+show_ok: ({ values }) => ['returns', formatValue(values)],
+time: ['GetTimestamp'],
+time_ok: ({ time }) => [`timestamp ${time}`],
+read: ['read row'],
+row: ({ version }) => ['row', `at version ${version}`],
+write: ({ version }) => ['write row', `if at version ${version}`],
+changed: ({ version }) => `version ${version}`,
+})
 
 /** How long a program may take to answer, if it can reach the oracle and its rows. */
 export const ANSWER_MS = 5000
@@ -199,12 +201,7 @@ export function protocol(): Protocol {
       add: { to: 'program', fields: { item: 'o1', rows: ['x', 'y'] }, says: 'adds an item to several rows' },
       show: { to: 'program', fields: { rows: ['x', 'y'] }, says: 'shows the items of several rows' },
     },
-    label(body) {
-      if (body.type === 'time_ok') return String(body['time'])
-      if (body.type === 'changed') return `version ${String(body['version'])}`
-      if (body.type === 'add') return `add ${String(body['item'])}`
-      return body.type
-    },
+label,
     properties: [oneMoment, answered],
   })
 }

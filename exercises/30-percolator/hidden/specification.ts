@@ -3,6 +3,7 @@
  * is the answer's own, so the other programs here are a copy of it and its own earlier lives.
  */
 import { type Json, move, type OperationId, type Random, type Specification } from 'splitbrain/checks'
+import { label } from './cluster.ts'
 import { ItemMonitor } from './itemMonitor.ts'
 import type { Call, Received, Reply, Request, Response, Sent } from './messages.ts'
 import { MAX_CALLS, type Program, Races, Rival, STEP_MS } from './races.ts'
@@ -28,18 +29,7 @@ export const specification: Specification<Request | Response, Call | Reply, neve
   waitsMs: [10, 350, 1050],
   restMs: 1,
   calls: 9000,
-  label: (body) =>
-    body.type === 'row' || body.type === 'write'
-      ? `${body.type} v${body['version']}`
-      : [
-          body.type,
-          body['time'],
-          body['item'],
-          body['rows'],
-          body['values'] && JSON.stringify(body['values']),
-        ]
-          .filter((part) => part !== undefined)
-          .join(' '),
+label,
   setup(trial, random) {
     const names = ['x', 'y', 'x1'].slice(0, random.choose([2, 3, 3, 1]))
     const peers = ['oracle', ...names]

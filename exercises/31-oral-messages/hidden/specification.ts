@@ -1,5 +1,5 @@
 /** The rules of the task, and a monitor that holds one lieutenant to them while it receives arbitrary orders. */
-import type { Random, Specification, TaskRule } from 'splitbrain/checks'
+import { formatValue, labelBy, type Random, type Specification, type TaskRule } from 'splitbrain/checks'
 import {
   COMMANDER,
   type Decide,
@@ -91,7 +91,7 @@ export const specification: Specification<Message, Message, Decide> = {
   waitsMs: [],
   restMs: REST_MS,
   calls: 12_000,
-  label: ({ type, path, value }) => (type === 'order' ? `${value} [${path}]` : `${type} ${value}`),
+label: labelBy({ order: ({ value, path }) => [formatValue(value), `via ${(path as string[]).join(' then ')}`] }, ({ type, value }) => `${type} ${value}`),
   setup(trial, random) {
     const [generals, m] = random.chance(0.04) ? LARGE : random.choose(SIZES)
     const rounds = new Rounds(trial, random, generals, m)

@@ -1,5 +1,5 @@
 /** The rules of the task, and monitors that hold the commander and one lieutenant to them. */
-import type { Body, Random, Specification, TaskRule, Trial } from 'splitbrain/checks'
+import { formatValue, labelBy, type Random, type Specification, type TaskRule, type Trial } from 'splitbrain/checks'
 import {
   COMMANDER,
   type Decide,
@@ -82,8 +82,7 @@ const common = {
   crashes: false,
   waitsMs: [],
   restMs: REST_MS,
-  label: ({ type, value, chain }: Body): string =>
-    Array.isArray(chain) ? `${value} :${chain.map((link) => link?.by).join(':')}` : `${type} ${value}`,
+label: labelBy({ order: ({ value, chain }) => [formatValue(value), `in the name of ${(chain as { by: string }[]).map(({ by }) => by).join(' and ') || 'nobody'}`] }, ({ type, value }) => `${type} ${value}`),
 } as const
 
 const signersOf = (chain: Chain): string[] => chain.map(({ by }) => by)

@@ -1,18 +1,5 @@
 /** The cluster that answers run in: the learner's cache, and our application server and database. */
-import {
-  answer,
-  type Body,
-  byHand,
-  type Context,
-  defineNode,
-  defineProtocol,
-  type Message,
-  type Model,
-  makeModel,
-  type Protocol,
-  property,
-  type ScriptedRun,
-} from 'splitbrain/checks'
+import { answer, type Body, byHand, type Context, defineNode, defineProtocol, labelBy, type Message, type Model, makeModel, type Protocol, property, type ScriptedRun, valuePart } from 'splitbrain/checks'
 import { rules } from './specification.ts'
 
 export const LEASE_MS = 100
@@ -151,11 +138,11 @@ export function protocol(): Protocol {
       read: { to: 'app', fields: {}, says: 'reads the row through the cache' },
       update: { to: 'db', fields: {}, says: 'updates the row and invalidates the cache' },
     },
-    label: ({ type, value, token }) =>
-      [type, value, token]
-        .filter((part) => part !== undefined)
-        .map(String)
-        .join(' '),
+label: labelBy({
+select: ['SELECT'],
+row: ({ value }) => ['returns', valuePart(value)],
+updated: ({ value }) => `updated to ${value}`,
+}, ({ type, value, token }) => [type === 'read_ok' ? 'returns' : type.replace('_', ' '), value !== undefined && valuePart(value), token !== undefined && `${value === undefined ? 'with ' : ''}lease ${token}`]),
     properties: [noStaleRead],
   })
 }

@@ -1,5 +1,5 @@
 /** The cluster that the checks run, and the types of its messages. */
-import { answer, defineProtocol, linearizableRegister, type Model, makeModel } from 'splitbrain/checks'
+import { answer, defineProtocol, formatValue, labelBy, linearizableRegister, type Model, makeModel } from 'splitbrain/checks'
 
 export type View = { readonly number: number; readonly primary: string; readonly backup: string }
 export type Entry = { readonly client: string; readonly n: number; readonly value: string | null }
@@ -12,16 +12,12 @@ export const viewText = ({ number, primary, backup }: View): string =>
 export const logText = (log: readonly Entry[]): string =>
   `[${log.map(({ value }) => (value === null ? 'get' : JSON.stringify(value))).join(' ')}]`
 
-export function label(body: { readonly type: string; readonly [field: string]: unknown }): string {
-  const { type, view, log, value, synced, number, length } = body
-  if (type === 'put' || type === 'get_ok') return `${type} ${JSON.stringify(value)}`
-  if (type === 'heartbeat') return `synced ${String(synced)}`
-  if (type === 'ack') return `ack v${String(number)} ${String(length)}`
-  if (typeof view !== 'object' || view === null) return type
-  if (type === 'view') return viewText(view as View)
-  const isLog = type === 'replicate' && Array.isArray(log) && !log.includes(null)
-  return isLog ? `v${(view as View).number} ${logText(log)}` : type
-}
+export const label = labelBy({
+heartbeat: ({ synced }) => ['heartbeat', `synced view ${synced}`],
+ack: ({ number, length }) => ['ack', `view ${number}`, `log length ${length}`],
+view: ({ view }) => [`view ${(view as View).number}:`, `primary ${(view as View).primary}, backup ${formatValue((view as View).backup)}`],
+replicate: ({ view, log }) => ['replicate', `view ${(view as View).number}`, `log ${logText(log as Entry[])}`],
+})
 
 export function protocol() {
   const nodes = answer('server', 'views')

@@ -1,15 +1,5 @@
 /** The cluster that answers run in: the follower, a controller, and three leaders with fixed logs. */
-import {
-  answer,
-  byHand,
-  defineNode,
-  defineProtocol,
-  type Model,
-  makeModel,
-  type Protocol,
-  property,
-  type ScriptedRun,
-} from 'splitbrain/checks'
+import { answer, byHand, defineNode, defineProtocol, labelBy, labels, type Model, makeModel, type Protocol, property, type ScriptedRun } from 'splitbrain/checks'
 import { isPrefix, type Leader, type Log, logText, type Position, respond } from './leader.ts'
 
 const [A, B, C] = ['A', 'B', 'C'].map((value) => ({ epoch: 0, value }))
@@ -77,6 +67,10 @@ export function protocol(): Protocol {
   const { follower } = answer('follower')
   return defineProtocol({
     name: 'kafka-follower',
+    label: labelBy({
+elect: ({ epoch }) => ['elect', `epoch ${epoch}`],
+leader: ({ leader, epoch }) => ['metadata', `leader ${leader}, epoch ${epoch}`],
+}, labels.kafka),
     cluster: ['ctl', 'follower', 'b1', 'b2', 'b3'],
     roles: () => ({ ctl: controller, follower, b: leader }),
     requests: {

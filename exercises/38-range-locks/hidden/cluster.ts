@@ -1,15 +1,6 @@
 /** The clients that use the manager, their properties, and a way to script requests by hand. */
-import {
-  answer,
-  type Body,
-  byHand,
-  type Context,
-  defineNode,
-  defineProtocol,
-  makeModel,
-  property,
-} from 'splitbrain/checks'
-import { type Acquire, type In, lockText, Monitor, type Out } from './monitor.ts'
+import { answer, byHand, type Context, defineNode, defineProtocol, formatValue, labelBy, makeModel, property } from 'splitbrain/checks'
+import { type Acquire, type In, Monitor, type Out } from './monitor.ts'
 
 export const CLIENTS = ['ann', 'bob', 'carl']
 
@@ -92,10 +83,11 @@ const progress = property<string[]>({
   },
 })
 
-export function label(body: Body): string {
-  if (body.type === 'acquire') return `${String(body['tx'])} ${lockText(body as Acquire)}`
-  return `${body.type} ${String(body['tx'] ?? body['key'] ?? '')}`
-}
+export const label = labelBy({
+acquire: ({ tx, mode, low, high }) => ['acquire', `${mode} ${low === high ? `key ${low}` : `keys ${low} to ${high}`}, for ${formatValue(tx)}`],
+searched: ({ key }) => `searched key ${key}`,
+inserted: ({ key }) => `inserted key ${key}`,
+}, ({ type, tx }) => [type, formatValue(tx)])
 
 export function protocol() {
   const { manager } = answer('manager')

@@ -1,17 +1,5 @@
 /** The cluster that answers run in: the learner's servers, and our clients and controller. */
-import {
-  answer,
-  type Body,
-  byHand,
-  type Context,
-  defineNode,
-  defineProtocol,
-  type Model,
-  makeModel,
-  type Protocol,
-  property,
-  type ScriptedRun,
-} from 'splitbrain/checks'
+import { answer, type Body, byHand, type Context, defineNode, defineProtocol, labelBy, labels, type Model, makeModel, type Protocol, property, type ScriptedRun } from 'splitbrain/checks'
 import { type Rule, rules } from './rules.ts'
 import { type Data, describe } from './shardModel.ts'
 
@@ -140,15 +128,12 @@ export function protocol(): Protocol {
         }),
       )
     },
-    label: ({ type, seq, epoch, value }) =>
-      [
-        type,
-        seq && `#${String(seq)}`,
-        epoch && `e${String(epoch)}`,
-        value !== undefined && `=${String(value)}`,
-      ]
-        .filter(Boolean)
-        .join(' '),
+label: labelBy({
+add: ({ shard, seq, amount }) => ['add', `to shard ${shard}`, `seq ${seq}`, `amount ${amount}`],
+acked: ({ value }) => `acked value ${value}`,
+adding: ({ seq }) => `adding seq ${seq}`,
+switched: ({ epoch }) => `switched to epoch ${epoch}`,
+}, labels.handoff),
     properties: [noLostWrite, appliedOnce],
   })
 }

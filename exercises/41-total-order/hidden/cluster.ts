@@ -1,16 +1,5 @@
 /** The group that answers run in, its properties, and helpers that script its links. */
-import {
-  answer,
-  type Body,
-  byHand,
-  type Choice,
-  defineProtocol,
-  expectFinished,
-  makeModel,
-  type Protocol,
-  property,
-  type ScriptedRun,
-} from 'splitbrain/checks'
+import { answer, byHand, type Choice, defineProtocol, expectFinished, formatValue, labelBy, makeModel, type Protocol, property, type ScriptedRun } from 'splitbrain/checks'
 
 export const MEMBERS = ['n1', 'n2', 'n3']
 
@@ -112,13 +101,12 @@ export function protocol(): Protocol {
   })
 }
 
-/** Shows the fields of the starter's messages, if the answer uses them. */
-function label({ type, text, stamp }: Body): string {
-  const words = [type]
-  if (typeof text === 'string') words.push(text || '""')
-  if (typeof stamp === 'number') words.push(`t=${stamp}`)
-  return words.join(' ')
-}
+const label = labelBy({
+write: ({ text }) => ['write', formatValue(text)],
+post: ({ text, stamp }) => ['post', `${formatValue(text)}, timestamp ${stamp}`],
+ack: ({ stamp }) => ['ack', `timestamp ${stamp}`],
+deliver: ({ text }) => `delivers ${formatValue(text)}`,
+})
 
 export function group(): ScriptedRun {
   return byHand(makeModel(protocol()))

@@ -1,4 +1,5 @@
 /** The messages and the rules of the task. A rule that can be broken in several ways has a hint for each. */
+import { labelBy } from 'splitbrain/checks'
 
 export type Values = { readonly [key: string]: number | null }
 export type Writes = { readonly [shard: string]: Values }
@@ -81,12 +82,9 @@ export function valuesText(values: unknown): string {
     .join(' ')
 }
 
-export function label(body: { readonly type: string; readonly [field: string]: unknown }): string {
-  const { type, tx, at, values, writes } = body
-  if (type === 'write')
-    return `write ${tx} ${Object.values(writes ?? {})
-      .map(valuesText)
-      .join(' ')}`
-  if (type === 'got' || type === 'read_ok') return `${type} ${valuesText(values)}`
-  return at === undefined ? `${type} ${tx}` : `${type} ${tx} @${at}`
-}
+export const label = labelBy({
+write: ({ tx, writes }) => ['write', `${tx}`, Object.values(writes as object).map(valuesText).join(' ')],
+got: ({ values }) => ['returns', valuesText(values)],
+read_ok: ({ values }) => ['returns', valuesText(values)],
+get: ({ tx, at }) => ['read', `at ts ${at}`, `for ${tx}`],
+}, ({ type, tx, at }) => [type.replace('_', ' '), at === undefined ? `${tx}` : `${tx}, ts ${at}`])

@@ -62,9 +62,9 @@ export function labelOf(body: Body): string {
   if (body.type === 'ok') return `ok ${textOf(body['result'] ?? null)}`
   if (body.type === 'retry')
     return typeof body['leader'] === 'string' ? `retry at ${body['leader']}` : 'retry'
-  if (body.type === 'apply') return `apply ${body['index']}: ${body['id'] ?? 'no-op'}`
+  if (body.type === 'apply') return `apply ${body['id'] ?? 'no-op'}, index ${body['index']}`
   const era = eraOf(body)
-  return era === null ? body.type : `${body.type} ${era.field[0]!.toUpperCase()}${era.number}`
+  return era === null ? body.type : `${body.type} ${era.field} ${era.number}`
 }
 
 /** Returns a message's term, or whatever its design calls the number of a leader's reign. */
