@@ -214,7 +214,7 @@ paxos-commit:
       play: crash tm1; run 120ms
       says: >-
         After a timeout, tm2 starts ballot 1. It learns both votes from a majority of the coordinators, and commits
-        without tm1. On its tile, rm1@1 is the Yes of rm1, accepted in ballot 1.
+        without tm1.
 
 tcommit:
   title: The specification of atomic commit
@@ -535,8 +535,8 @@ row-locks:
   steps:
     - play: run 2ms
       says: >-
-        Ann and Bob both want to read the counter and add 1. Ann locks the row first and reads 0 (v0 is the row's
-        version), so the database lists Bob as waiting.
+        Ann and Bob both want to read the counter and add 1. Ann locks the row first and reads 0,
+        so the database lists Bob as waiting.
     - button: Let Ann commit
       play: run 10ms
       says: Her commit releases the lock. Bob reads her value, 1, and writes 2, so neither update is lost.
@@ -740,7 +740,7 @@ fallback:
     - button: Crash the advice service
       play: crash advice; request bob shop checkout order=o2; run 55ms
       says: >-
-        The shop waits 50 ms, and then completes Bob's checkout without suggestions: “ok (degraded)”. It gives up part
+        The shop waits 50 ms, and then completes Bob's checkout without suggestions: “paid (degraded)”. It gives up part
         of the answer in order to stay available.
 
 circuit-breaker:
@@ -762,7 +762,7 @@ circuit-breaker:
     - button: Restart the service, and try later
       play: restart advice; run 200ms; request ann shop checkout order=o4; deliver checkout
       says: >-
-        After 200 ms the breaker is half-open, and lets one call through as a probe. That is the “ask” for Ann's new
+        After 200 ms the breaker is half-open, and lets one call through as a probe. That is the request for Ann's new
         checkout, which is now on its way.
     - button: Deliver the probe
       play: run 5ms
@@ -775,13 +775,13 @@ token-bucket:
   steps:
     - play: request ann api call; request bob api call; request carl api call; run 3ms
       says: >-
-        Three calls arrive together. The bucket holds two tokens, so Ann and Bob get “ok” and Carl is refused. The
+        Three calls arrive together. The bucket holds two tokens, so Ann and Bob are admitted and Carl is refused. The
         tile measures the bucket in refill time, 10 ms per token, and it is now empty.
     - button: Wait 10 ms, and call again
       play: run 10ms; request carl api call; run 3ms
       says: >-
-        By 14 ms, the bucket has gained 13 ms of refill. Carl's second call spends 10 of them on a token and gets
-        “ok”, which leaves 3.
+        By 14 ms, the bucket has gained 13 ms of refill. Carl's second call spends 10 of them on a token, which
+        leaves 3, and is admitted.
 
 retry-storm:
   title: Retry storm
@@ -809,11 +809,11 @@ sessions:
   steps:
     - play: request ann balancer login; run 8ms
       says: >-
-        The balancer routes Ann's login to its instance #1, which is a. That instance saves her session in the store.
+        The balancer routes Ann's login to its first instance, which is a. That instance saves her session in the store.
     - button: Crash her instance
       play: crash a; request ann balancer show; run 58ms
       says: >-
-        The balancer times out and routes her to #2, which is b. It finds the session in the store, so Ann gets her
+        The balancer times out and routes her to the second, which is b. It finds the session in the store, so Ann gets her
         basket without logging in again.
 
 rolling-upgrade:
@@ -1183,7 +1183,7 @@ shard-handoff:
     - play: run 1ms
       says: >-
         Ann and Bob each append a row to shard x on s1: [ann1 bob1]. The controller, ctl, then orders a move, numbered
-        as epoch 1 (e1), so s1 freezes the shard and sends it to s2.
+        as epoch 1, so s1 freezes the shard and sends it to s2.
     - button: Crash and restart the destination
       play: crash s2; run 5ms; restart s2; run 50ms
       says: >-
@@ -1225,13 +1225,13 @@ paxos:
         - do: run 15ms
           says: With promises from a majority, and no vote reported, p1 asks the acceptors to vote for A.
       says: >-
-        Proposer p1 collects promises from a1 and a2, and then their votes: A@0 means value A in ballot 0. Two of
+        Proposer p1 collects promises from a1 and a2, and then their votes for A in ballot 0. Two of
         three is a majority, or quorum, so A is chosen. Behind the partition, p2 and a3 know nothing about it.
     - button: Crash p1, heal, and propose B
       play: crash p1; heal; request bob p2 propose value=B; run 32ms
       says: >-
         Proposer p2 wants B, but any majority includes an acceptor that voted for A, and its promise reports that
-        vote. So p2 must propose A in ballot 1. The votes become A@1, and p2 decides A too.
+        vote. So p2 must propose A in ballot 1. The acceptors vote for it again, and p2 decides A too.
     - button: Let p2 insist on its own value
       with: rule.chooseValue=own
       setup: partition p1 a1 a2 | p2 a3; request ann p1 propose value=A; run 31ms
@@ -1239,7 +1239,7 @@ paxos:
       violates: Agreement
       says: >-
         Again p1 crashes and the partition heals, but p2 ignores the reported votes. The acceptors obey its higher
-        ballot and vote B@1. Ann was told A and Bob is told B, so two different values have been chosen.
+        ballot and vote for B. Ann was told A and Bob is told B, so two different values have been chosen.
 
 paxos-duel:
   title: Dueling proposers
@@ -1279,14 +1279,14 @@ fast-paxos:
   steps:
     - play: run 3ms
       says: >-
-        Proposers p1 and p2 send A and B straight to the four acceptors. A arrives first, so all four vote A@0, which
-        means A in ballot 0. Both proposers decide A after a single round trip.
+        Proposers p1 and p2 send A and B straight to the four acceptors. A arrives first, so all four vote for
+        A in ballot 0. Both proposers decide A after a single round trip.
     - button: Make the values collide
       with: ''
       play: partition p1 a1 a2 | p2 a3 a4; run 1ms; heal; run 5ms
       says: >-
         A brief partition splits fast ballot 0 into two votes for A and two for B, but it needs three alike. After the
-        heal, p1 recovers with classic ballot 1, a second round trip, and every vote becomes A@1.
+        heal, p1 recovers with classic ballot 1, a second round trip, and every acceptor votes for A in it.
 
 paxos-lamport:
   title: The specification of Paxos
@@ -1295,13 +1295,12 @@ paxos-lamport:
   steps:
     - play: run 6ms pick=random
       says: >-
-        The node “spec” holds the state of three acceptors. All three promise ballot 0, and then a3 votes for A in it,
-        written A@0.
+        The node “spec” holds the state of three acceptors. All three promise ballot 0, and then a3 votes for A in it.
     - button: Take more steps
       play: run 14ms pick=random
       says: >-
         A second vote chooses A. Ballot 1 then starts, learns of the earlier votes, and can only choose A again, so
-        every acceptor ends with A@1.
+        every acceptor ends with a vote for A in ballot 1.
 
 paxos-register:
   title: A write-once register
@@ -1310,7 +1309,7 @@ paxos-register:
   steps:
     - play: request ann s1 put value=A; deliver all
       says: >-
-        Server s1 proposes Ann's value, A. It collects promises and then votes, shown as A@0 for A in ballot 0, and
+        Server s1 proposes Ann's value, A. It collects promises, then a majority of votes for A in ballot 0, and
         tells the others that A is decided.
     - button: Crash s1, and read at s2
       play: crash s1; request bob s2 get; deliver get; deliver get_ok; expect sent get_ok value=A
@@ -1324,7 +1323,7 @@ raft-election:
   steps:
     - play: run until elected; run 3ms
       says: >-
-        Every server starts a random timer. The first to run out, n1, becomes a candidate in term 1 (T1). All three
+        Every server starts a random timer. The first to run out, n1, becomes a candidate in term 1. All three
         have voted for n1, so it is the leader.
     - button: Crash the leader
       play: crash n1; run until elected; run 3ms
@@ -1353,7 +1352,7 @@ raft-log:
     - setup: fire n1 election; run 45ms
       play: request ann n1 submit command=a; run 45ms
       says: >-
-        The leader of term 1 (T1), n1, appends Ann's command a to its log, and commits it once a majority has a copy.
+        The leader of term 1, n1, appends Ann's command a to its log, and commits it once a majority has a copy.
         What if the leader ends up on the smaller side of a partition?
     - button: Cut off the leader, and send it b
       play: partition n1 n2 | n3 n4 n5; request bob n1 submit command=b; run 35ms
@@ -1384,7 +1383,7 @@ raft-kv:
     - button: Crash the leader, and read x
       play: crash n1; run until elected; run 3ms; request bob leader read key=x; run 6ms; expect sent read_ok value=1
       says: >-
-        The others elect n3, whose log already has the write. Bob's read goes through the log too, as the entry “x?”,
+        The others elect n3, whose log already has the write. Bob's read goes through the log too, as the entry “read x”,
         and returns 1.
 
 raft-key-value:
@@ -1400,7 +1399,7 @@ raft-key-value:
     - button: Cut off n3, and read on both sides
       play: partition n1 n2 | n3; request bob n3 read key=x; request carl n2 read key=x; run 8ms
       says: >-
-        Both ask for x, shown as “x?”. Carl, on the majority side, reads 1. Bob gets no answer from n3, because this
+        Both ask for x. Carl, on the majority side, reads 1. Bob gets no answer from n3, because this
         store chooses consistency over availability.
 
 raft-reads:
@@ -1411,7 +1410,7 @@ raft-reads:
     - setup: fire n1 election; run 10ms
       play: request ann n1 write key=x value=1; run 5ms; request bob n1 read key=x; run 5ms
       says: >-
-        The logs have the leader's empty “no-op” entry and Ann's write of x=1, but not Bob's read, “x?”. The leader
+        The logs have the leader's empty “no-op” entry and Ann's write of x=1, but not Bob's read. The leader
         only exchanges a round of heartbeats before it returns 1.
     - button: Cut off the leader, and read again
       play: partition n1 | n2 n3; request bob n1 read key=x; run 10ms
@@ -1484,7 +1483,7 @@ raft-complete:
       play: crash n1; run until elected; run 3ms; request bob leader read key=x; run 6ms; expect sent read_ok value=1
       says: >-
         The two remaining voters elect n3. It confirms its leadership with a round of heartbeats, and answers Bob's
-        read, “x?”, with 1, without logging it.
+        read with 1, without logging it.
 
 zab:
   title: Zab
@@ -1499,14 +1498,14 @@ zab:
           says: The three servers must keep the same log of commands. Ann sends the command a to their leader, n1.
         - do: run 5ms
           says: >-
-            The leader appends it, and proposes it as “1.1”: the first command of its term of office, epoch 1 (E1).
+            The leader appends it, and proposes it with the zxid 1.1: the first command of its term of office, epoch 1.
         - do: run 5ms
           says: Both followers append a to their logs, and acknowledge it.
         - do: run 10ms
           says: Once a majority has a, the leader commits it, and tells Ann and the followers.
       says: >-
         The leader of epoch 1, n1, proposes command a, and commits it once a majority has it in their logs. Ann is
-        told its position, “at 1”. What if one follower falls behind?
+        told its position, 1. What if one follower falls behind?
     - button: Cut off n3, and commit b
       play:
         - do: partition n1 n2 | n3
@@ -1549,7 +1548,7 @@ zab:
       violates: CommitsSurvive StateMachineSafety RequestsApplied
       says: >-
         In this new run, n3 took over while still cut off, so it never learned of b. Two commands are committed in the
-        same position: Bob and Carl are both told “ok, at 2”.
+        same position: Bob and Carl are both told that theirs is at position 2.
 
 zookeeper:
   title: ZooKeeper reads
@@ -1708,11 +1707,11 @@ pbft:
         - says: Ann submits the command A to r0, the primary. The other three replicas are backups.
         - do: run 1ms
           says: >-
-            The primary chooses the order. It proposes “1=A” to the backups: command number 1 is A.
+            The primary chooses the order. It proposes A to the backups, with the sequence number 1.
         - do: run 1ms
           says: The primary might be lying, so each backup tells everyone what it was told, in a prepare.
         - do: run 1ms
-          says: A replica that sees three of the four, a quorum, agree on 1=A sends everyone a commit.
+          says: A replica that sees three of the four, a quorum, agree on A sends everyone a commit.
         - do: run 2ms
           says: With commits from a quorum, each replica executes A, and Ann gets her reply.
       says: >-
@@ -1724,7 +1723,7 @@ pbft:
       setup: byzantine r0; request ann r0 submit command=A; request bob r0 submit command=B; run 1ms; drop 4; drop 4; drop 4
       play:
         - says: In this new run, Ann has submitted A and Bob has submitted B. The primary, r0, is faulty.
-        - do: byzantine r0 tells r3 saying="propose 1=B"
+        - do: byzantine r0 tells r3 prePrepare seq=1 command=B
           says: It tells r1 and r2 that command number 1 is A, but tells r3 that it is B.
         - do: run 1ms
           says: >-
@@ -1744,20 +1743,20 @@ pbft:
         - says: In this new run, r0 is down. Ann has sent A to the backups, which wait for a proposal in vain.
         - do: run 200ms
           says: >-
-            They time out, and vote for the next primary, r1. “view 1? none” means “Let r1 lead. I have no prepared
-            command to hand over.”
+            They time out, and each sends a VIEW-CHANGE for view 1, whose primary is r1. None has a prepared
+            command to hand over.
         - do: run 1ms
           says: The next primary, r1, waits until it has three such votes.
       says: >-
         The replicas take turns as primary, and each turn is called a view. All three have voted for view 1, with
-        “none” as the prepared commands to hand over, so r1 takes over. Can they finish without r0?
+        no prepared commands to hand over, so r1 takes over. Can they finish without r0?
     - button: Continue without r0
       diagram: prePrepare prepare commit submit_ok
       play:
         - do: run 1ms
           says: The backups r2 and r3 accept the new primary's proposal, and send their prepares.
         - do: run 3ms
-          says: All three agree on 1=A, so they send commits. Every message to r0 is lost.
+          says: All three agree on A, so they send commits. Every message to r0 is lost.
       says: >-
         Three of four are still a quorum, so they execute A and reply to Ann. One faulty replica can delay the others,
         even as the primary, but it can't stop them or make them execute conflicting commands.
@@ -1770,7 +1769,7 @@ primary-backup:
     - play: request ann s1 put value=A; run 6ms
       says: >-
         The primary, s1, acknowledges Ann's write only after the backup, s2, has it. The node “views” assigns these
-        roles in numbered views, now V1. What if the primary is cut off, but still running?
+        roles in numbered views, now view 1. What if the primary is cut off, but still running?
     - button: Cut off the primary, and write B
       play: partition s1 | s2 s3 views; request bob s1 put value=B; run 300ms
       says: >-
@@ -1782,7 +1781,7 @@ primary-backup:
       play: partition s1 | s2 s3 views; request bob s1 put value=B; run 300ms
       violates: NoLostWrite
       says: >-
-        This primary tells Bob “ok” without waiting. When s2 takes over, its writes have A but not B, so B is lost:
+        This primary acknowledges Bob's write without waiting. When s2 takes over, its writes have A but not B, so B is lost:
         the cost of a split brain.
 
 cache-aside:
