@@ -16,6 +16,7 @@ import { afterAll, beforeAll, describe, expect, test } from 'vitest'
 import { packageRoot } from '../../src/host/files/packageRoot.ts'
 import { Terminal } from '../e2e/terminal.ts'
 import { filesUnder, readText } from '../house/source.ts'
+import { expectLines } from './saidLines.ts'
 
 const HERE = 'test/compatible'
 const home = realpathSync(mkdtempSync(join(tmpdir(), 'splitbrain-compatible-')))
@@ -66,7 +67,7 @@ describe('a workspace', () => {
     const tags = command.startsWith('replay') ? ['full'] : []
     test(command.replaceAll(workspace, 'WORKSPACE'), { tags, timeout: 120_000 }, () => {
       const now = run('cli/splitbrain.cjs', ...command.split(' '))
-      if (Array.isArray(says)) for (const line of says) expect(now.out.split('\n')).toContain(line)
+      if (Array.isArray(says)) expectLines(now.out, says)
       // The answer imports two names as types, which only an editor misses now.
       else
         expect(JSON.parse(now.out)).toMatchObject({

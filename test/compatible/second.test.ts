@@ -11,6 +11,7 @@ import { afterAll, beforeAll, expect, onTestFinished, test } from 'vitest'
 import { packageRoot } from '../../src/host/files/packageRoot.ts'
 import { PROGRAM, Terminal } from '../e2e/terminal.ts'
 import { filesUnder, readText } from '../house/source.ts'
+import { expectLines } from './saidLines.ts'
 
 const HERE = 'test/compatible/second'
 const FULL = { timeout: 300_000 }
@@ -49,7 +50,7 @@ test.each(Object.entries(said).filter(([name]) => name !== 'status'))(
   FULL,
   (_, { words, exit, says }) => {
     const now = run(...words)
-    if (Array.isArray(says)) expect(now.out.split('\n')).toEqual(expect.arrayContaining(says))
+    if (Array.isArray(says)) expectLines(now.out, says)
     else expect(JSON.parse(now.out)).toMatchObject(says)
     expect(now.exit).toBe(exit)
   },

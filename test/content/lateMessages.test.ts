@@ -16,7 +16,7 @@ test('an overtaken message stays on its rail, and never arrives', () => {
 })
 
 test("a late message's label covers no lane", () => {
-  expect(drawFigure('order', 'causal')).toMatch(/│ +│ +╰─▶│ question/)
+  expect(drawFigure('order', 'causal')).toMatch(/│ +│ +╰─▶│ post question/)
 })
 
 test('the later copy is the duplicate, and idle lanes are left out on request', () => {

@@ -22,7 +22,7 @@ function runOf(lesson: string, id: string) {
 
 test.each([
   ['staying-available', 'by-hand', /half-open.*new calls: allowed.*new calls: refused/],
-  ['raft-election', 'away', /candidate T2.*candidate T5.*heals/],
+  ['raft-election', 'away', /candidate, term 2.*candidate, term 5.*heals/],
   ['signed-messages', 'last-only', /signs only: attack/],
   ['claims-court', 'tcc-looks', /available: 100.*undecided: t1.*available: 70/],
 ])('the picture of %s %s shows the cause of its failure', (lesson, id, cause) => {

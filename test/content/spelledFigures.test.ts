@@ -17,7 +17,7 @@ test("a screen names each entry's index and term, and print keeps the short form
     /index 1 index 2.*\nn1 +follower \(term 3\) +\[a\] +\(b\) +\(c\)\n +term 1 +term 1 +term 1\n/,
   )
   const printed = printedLines(played.figure, played.run, 80, true).lines.map(lineText)
-  expect(printed.join('\n')).toMatch(/follower T3 +\[1 a\] \(1 b\)/)
+  expect(printed.join('\n')).toMatch(/follower \(term 3\) +\[1 a\] \(1 b\)/)
 })
 
 test("the author's words for what holds don't cover a learner's edit", () => {

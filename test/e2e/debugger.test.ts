@@ -27,7 +27,7 @@ test.each([
   await t.sees('is violated here')
   await t.sees('step 4 of 7')
   t.type(`${KEYS.left}${KEYS.up}`)
-  await t.sees('Deliver “prepare” from tm to')
+  await t.sees('Deliver “prepare t1” from tm to')
   t.type(KEYS.enter)
   await t.sees('branch 1, from step 3')
   await t.sees('step 4 of 4')

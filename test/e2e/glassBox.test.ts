@@ -28,7 +28,7 @@ test(
     const terminal = open(['repl', 'raft-log'])
     await terminal.sees('raft-log: n1 n2 n3')
     terminal.type('watch\r')
-    await terminal.sees(/n\d is leader in T1/)
+    await terminal.sees(/n\d is leader in term 1/)
     const leader = /n(\d) is leader/.exec(terminal.text())![1]!
     terminal.type(`${leader}>>`)
     await terminal.sees(/n\d is leader in T[2-9]/)
@@ -57,7 +57,7 @@ test('without motion, the play key goes to the next change and describes it', SL
   terminal.type('watch\r')
   await terminal.sees('step 0 of 0')
   terminal.type('p')
-  await terminal.sees(/ n\d: candidate T1\./)
+  await terminal.sees(/ n\d: candidate, term 1\./)
   await terminal.sees('step 1 of 1')
 })
 

@@ -102,7 +102,7 @@ test('the live cluster, with a Raft leader on each side of a partition', async (
   const token = sessionAfter(TWO_LEADERS).token()
   terminal = new Terminal({ columns: 100, rows: 26, workspace, words: ['debug', token] })
   await terminal.sees(/step (\d+) of \1/)
-  await terminal.sees(/is leader in T2/)
+  await terminal.sees(/is leader in term 2/)
   await golden('cluster', terminal)
 })
 

@@ -77,7 +77,7 @@ test(
       join(home, 'bad.md'),
       `${good}\`\`\`ts id=a\nprocess.pid\n\`\`\`\n\`\`\`scenario\nservers redis r\n\`\`\`\n`,
     )
-    const picture = expect.stringContaining('─prepare─')
+    const picture = expect.stringContaining('─prepare')
     expect(run('export good.md --to md')).toMatchObject({ status: 0, stdout: picture, stderr: '' })
     expect(run('notebook bad.md --plain')).toMatchObject({
       status: 2,
@@ -157,7 +157,7 @@ test(
     const again = open('notebook', 'mine')
     await again.sees('┃ › read x at')
     again.type(' n1\r')
-    await again.sees('✓ read_ok')
+    await again.sees('✓ returns')
     again.type(KEYS.esc)
     await again.sees('q quit')
     again.type(KEYS.esc)

@@ -19,7 +19,7 @@ async function failureOf(source, stage: number, only: string) {
 
 test.each([
   ['unsynced', /( {2}ctx\.disk\.sync\(\)\n)(.*\n)/, '$2$1', /before a sync/],
-  ['repeatedAfterNewer', 'request.seq <= session.seq', 'request.seq === session.seq', /#\d+/],
+  ['repeatedAfterNewer', 'request.seq <= session.seq', 'request.seq === session.seq', /seq \d+/],
   ['torn', "ctx.disk.torn('log')", 'false', /./],
   ['malformedReply', "'ok', result:", "'ok', value:", /ok/],
 ])('a single server gets the hint %s', LONG, async (hint, old, text, marked) => {
@@ -43,7 +43,7 @@ test.each([
 test('a wrong session is blamed on the step that stored it', { ...LONG, tags: ['full'] }, async () => {
   const source = editedStore('raft', ['stateMachine.ts', '{ seq: write.seq, result }', '{ seq: 0, result }'])
   const { marked } = await failureOf(source, 2, 'stays linearizable on one server that crashes')
-  expect(marked).toContain('apply 2')
+  expect(marked).toContain('apply c1.1, index 2')
 })
 
 test('the excerpt of a dropped shard has the line that dropped it, however deep it is', LONG, async () => {

@@ -95,7 +95,14 @@ test.each([
 
 test("a challenge grows its figure's diagram, and any solution reveals what follows", async () => {
   const page = await open()
-  for (const name of [/^Play the/, /Deliver “pay/, /Deliver “add”/, /Lose “added/, /Fire/, /Deliver “add”/]) {
+  for (const name of [
+    /^Play the/,
+    /Deliver “pay/,
+    /Deliver “add o1”/,
+    /Lose “added/,
+    /Fire/,
+    /Deliver “add o1”/,
+  ]) {
     expect(await page.locator('main').innerText()).not.toMatch(/A late reply|\bpar\b|at most/i)
     await page.getByRole('button', { name }).click()
     await page.locator('.puzzle[aria-busy=false]').waitFor()

@@ -76,11 +76,11 @@ test('questions and a challenge are answered by clicking, and are remembered', {
   ])
 
   await click(page, 'Play the challenge')
-  await click(page, 'Lose “begin” from client to tm')
+  await click(page, 'Lose “begin t1” from client to tm')
   await page.getByText('1 of 4 steps').waitFor()
   await click(page, 'Undo')
-  await click(page, 'Deliver “begin” from client to tm')
-  await click(page, 'Deliver “prepare” from tm to rm1')
+  await click(page, 'Deliver “begin t1” from client to tm')
+  await click(page, 'Deliver “prepare t1” from tm to rm1')
   await page.getByText('2 of 4 steps').waitFor()
   await click(page, 'Hint')
   expect(await isShown('Think of a zeppelin')).toBe(true)
@@ -131,10 +131,10 @@ test('a puzzle is solved by tapping on a phone, and its link shows the solution 
   await tap('Play the challenge')
   expect(await challenge.innerText()).toMatch(/Leave a participant blocked[\s\S]*0 of 4 steps/)
   expect(await challenge.innerText()).not.toMatch(/\bpar\b|NonBlocking|two-phase-commit|request client/)
-  await tap('Deliver “begin” from client to tm')
+  await tap('Deliver “begin t1” from client to tm')
   expect(await page.getByRole('group', { name: 'rm1' }).innerText()).toMatch(/prepare\s+from tm/)
   expect(await seriousViolations(page)).toEqual([])
-  for (const move of ['Lose “prepare” from tm to rm2', 'Deliver “prepare” from tm to rm1', 'Crash tm'])
+  for (const move of ['Lose “prepare t1” from tm to rm2', 'Deliver “prepare t1” from tm to rm1', 'Crash tm'])
     await tap(move)
   expect(await page.locator('.pz-verdict').innerText()).toMatch(
     /Solved in 4 steps\. Can you do it in 3\?\s+rm1 .* in doubt/,

@@ -71,7 +71,7 @@ test.each([
 
 test("a challenge loads the lesson's cells, and announces a solution in its author's words", async () => {
   const page = await open()
-  for (const name of [/^Play the/, /Deliver “pay/, /Deliver “add”/, /Fire/, /Deliver “add”/]) {
+  for (const name of [/^Play the/, /Deliver “pay/, /Deliver “add o1”/, /Fire/, /Deliver “add o1”/]) {
     await page.getByRole('button', { name }).click()
     await page.locator('.puzzle[aria-busy=false]').waitFor()
   }

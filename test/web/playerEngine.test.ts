@@ -75,11 +75,11 @@ describe('the prompt', () => {
     const viewer = new Viewer({ lines: ['cluster raft-kv'] })
     expect(listOffers(viewer.ask({ kind: 'complete', line: '' }))[0]).toMatch(/^write /)
     const reply = viewer.ask({ kind: 'execute', line: 'write x 1', width: 600 })
-    expect(JSON.stringify(reply.output)).toContain('write_ok')
+    expect(JSON.stringify(reply.output)).toContain('write ok')
     expect(viewer.scene.at).toBeGreaterThan(0)
     expect(listOffers(reply)).toContain('read x')
     const read = viewer.ask({ kind: 'execute', line: 'read x', width: 600 })
-    expect(JSON.stringify(read.output)).toMatch(/read_ok.*value=1/)
+    expect(JSON.stringify(read.output)).toMatch(/returns value 1/)
   })
 
   test('offers the correction of a typo', () => {
@@ -127,7 +127,7 @@ test('a sentence stays until it can have been read, and the narration ends when 
   viewer.ask({ kind: 'seek', position: 3 })
   for (let frame = 0; frame < 20; frame++) viewer.ask({ kind: 'advance', ms: 100, speed: 1 })
   expect(viewer.scene.narration).toBe(
-    'rm1 receives “prepare” from tm, is now in doubt, and sends “yes” to tm.',
+    'rm1 receives “prepare t1” from tm, is now in doubt, and sends “vote yes on t1” to tm.',
   )
   viewer.act({ kind: 'crash', node: 'rm2' })
   expect(viewer.scene.narration).toBe('')
@@ -176,7 +176,7 @@ describe('two-phase commit', () => {
 
   test('does not block if the coordinator crashes after sending its decision', () => {
     const viewer = new Viewer(startOf('two-phase-commit'))
-    viewer.playUntil(({ messages }) => messages.some(({ label }) => label === 'commit'))
+    viewer.playUntil(({ messages }) => messages.some(({ label }) => label === 'commit t1'))
     viewer.act({ kind: 'crash', node: 'tm' })
     viewer.playUntil(({ isIdle }) => isIdle)
     expect(viewer.violated).toEqual([])
@@ -184,7 +184,7 @@ describe('two-phase commit', () => {
 
   test('loses agreement if participants give up, and acting in the past discards that future', () => {
     const viewer = new Viewer(startOf('two-phase-commit', 'inDoubt=abort'))
-    viewer.playUntil(({ messages }) => messages.some(({ label }) => label === 'commit'))
+    viewer.playUntil(({ messages }) => messages.some(({ label }) => label === 'commit t1'))
     viewer.act({ kind: 'isolate', node: 'rm3' })
     expect(viewer.playUntil(({ violations }) => violations.length > 0).stop).toBe('violation')
     expect(viewer.violated).toContain('AC1')
@@ -213,7 +213,7 @@ test('a run opens at a given step, or at its end if it is shorter', () => {
 test('a new run comes with a preview of its future, which leaves the run alone', () => {
   const viewer = new Viewer(startOf('two-phase-commit'))
   const labels = viewer.opened.preview!.flatMap(({ messages }) => messages.map(({ label }) => label))
-  expect(labels).toEqual(expect.arrayContaining(['prepare', 'commit']))
+  expect(labels).toEqual(expect.arrayContaining(['prepare t1', 'commit t1']))
   expect(viewer.scene.steps).toBe(0)
   expect(viewer.ask({ kind: 'act', action: { kind: 'request' } }).preview).toBeUndefined()
 })
@@ -292,7 +292,7 @@ describe('the list of lines', () => {
     const viewer = afterClick()
     type(viewer, 'undo')
     expect(isDown(viewer)).toEqual([false, false, false])
-    expect(JSON.stringify(type(viewer, 'read x').output)).toContain('value=1')
+    expect(JSON.stringify(type(viewer, 'read x').output)).toContain('value 1')
   })
 
   test("undo leaves a tour's own lines alone", () => {

@@ -92,13 +92,13 @@ describe('a trace as text', () => {
   test('filters by faults, node and message type, and zooms in', async () => {
     expect((await runDebug(TOKEN, { faults: true })).out).toContain('· 3 steps')
     expect((await runDebug(TOKEN, { node: 'rm2' })).out).not.toMatch(/^.. +rm1 /m)
-    expect((await runDebug(TOKEN, { type: 'begin' })).out).not.toContain('─prepare─')
+    expect((await runDebug(TOKEN, { type: 'begin' })).out).not.toContain('─prepare')
     expect((await runDebug(TOKEN, { zoom: 'detail' })).out).toContain('■ syncs its disk')
   })
 
   test('prints sentences instead of diagrams and tables for a screen reader', async () => {
     const { out } = await runDebug(TOKEN, {}, { aloud: true })
-    expect(out).toContain('At 2 ms: rm1 receives prepare from tm.')
+    expect(out).toContain('At 2 ms: rm1 receives prepare t1 from tm.')
     expect(out).toContain('On the disk of rm1, phase t1: coordinator tm, phase prepared, row a, synced.')
     expect(out).toContain('NonBlocking is violated: rm1 voted on t1 and is in doubt')
     expect(out).not.toMatch(/[─│●▶✗✓→]/)

@@ -49,16 +49,16 @@ describe('a Raft partition', () => {
     expect(page).toMatch(/┏━ n1 ━+ T1 ━┓ ╭─ n2 ─+ T1 ─╮ +╎ +╭─ n3 ─+ T2 ─╮ ┏━ n4 ━+ T2 ━┓/)
     expect(page).toMatch(/★ n1 +\[1 x1\] \[1 x2\] \(1 x3\)/)
     expect(page).toMatch(/★ n4 +\[1 x1\] \[1 x2\] \[2 x4\] \(2 x5\)/)
-    expect(page).toMatch(/310 ms {2}partition n1 n2 \| n3 n4 n5\n.*476 ms {2}n4 is leader in T2/)
-    expect(page).toMatch(/✗·+◀ Append T2 .*─●/)
+    expect(page).toMatch(/310 ms {2}partition n1 n2 \| n3 n4 n5\n.*476 ms {2}n4 is leader in term 2/)
+    expect(page).toMatch(/✗ AppendEntries term 2 ─●/)
   })
 
   test('reports the old leader stepping down and losing its entry once the network heals', () => {
     const run = watching([...TWO_LEADERS, 'heal', 'run 100ms'])
-    expect(run.events()).toEqual(expect.arrayContaining(['the partition heals', 'n1 steps down in T2']))
+    expect(run.events()).toEqual(expect.arrayContaining(['the partition heals', 'n1 steps down in term 2']))
     for (const node of ['n1', 'n2']) {
       const own = run.view().events.filter(({ nodes }) => nodes.includes(node))
-      expect(own.map(({ says }) => says).join(), node).toMatch(/T2,discards x3/)
+      expect(own.map(({ says }) => says).join(), node).toMatch(/term 2,discards x3/)
     }
     expect(run.view().lost).toEqual([])
   })
@@ -149,7 +149,7 @@ describe('playback', () => {
     run.frames(10)
     expect(bars().every((length, i) => length < before[i]!)).toBe(true)
     run.frames(12)
-    expect(run.events()[0]).toBe(`n${before.indexOf(Math.min(...before)) + 1} is candidate in T1`)
+    expect(run.events()[0]).toBe(`n${before.indexOf(Math.min(...before)) + 1} is candidate in term 1`)
   })
 })
 

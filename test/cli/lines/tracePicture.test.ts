@@ -55,7 +55,7 @@ describe('a long trace with a late message near its start', () => {
     const lines = tracePicture(view, { width: 80, ascii: true, aloud: false, rows: 28, wrongStep })
     const text = lines.map(lineText).join('\n')
     expect(lines).toHaveLength(28)
-    expect(text).toMatch(/1 to 12 .*\n +13 .*ask13.*\n +late: sent at step 2.*\n +14 to \d+ /)
+    expect(text).toMatch(/1 to 12 .*\n +13 .*ask13.*\n +-+ late: sent at step 2.*\n +14 to \d+ /)
     expect(text).toMatch(new RegExp(`^> +${wrongStep} .*ask${wrongStep}`, 'm'))
     expect(text).toMatch(/ask60.*$/)
   })

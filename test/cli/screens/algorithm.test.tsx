@@ -27,7 +27,7 @@ const LESSON = parseLesson('09-two-phase-commit.md', ALGORITHM_LESSON)
 async function atCard(size: Size, course = fakeCourse([LESSON], [])): Promise<Mounted> {
   const screen = await inLesson(course, size)
   await screen.stack.open({ kind: 'lesson', id: LESSON.id, section: 'The algorithm' })
-  await screen.sees(/\[Enter\] read on|x break line/)
+  await screen.sees(/\[Enter\] (?:read on|play)|x break line/)
   // A small screen leaves the card for the page after its heading.
   if (!screen.text.includes('┃')) await screen.type('<enter>')
   return screen

@@ -59,7 +59,9 @@ test('is solved with the arrows and Enter, without a command on the screen', { t
   expect(screen.text).toContain('0 of 4 steps')
   expect(screen.text).not.toMatch(/\bpar\b/i)
   await screen.type('<enter>')
-  expect(screen.text).toMatch(/╭─ shop .*╭─ bank .*○ retry o1.*●━+ add ▶│.*Deliver “add” from shop to bank/s)
+  expect(screen.text).toMatch(
+    /╭─ shop .*╭─ bank .*○ retry o1.*●━+ add o1 ▶│.*Deliver “add o1” from shop to bank/s,
+  )
   expect(screen.text).not.toMatch(/EffectOnce|rule\.|cluster/)
   await screen.type('<up><enter><enter><enter>')
   expect(flowed(screen)).toContain('o1 at bank took effect twice. ✓ Solved in 4 steps, which makes par. 1. ')
@@ -75,12 +77,12 @@ test('loses a message, undoes a move, and keeps the moves for the next visit', {
 }, async () => {
   const screen = await begun()
   await screen.type('x')
-  expect(screen.text).toContain('The network loses “pay”')
+  expect(screen.text).toContain('The network loses “pay o1”')
   expect(screen.text).toContain('Nothing more can happen')
   await screen.type('<enter>u<enter><esc>')
   expect(screen.text).toMatch(/Challenge +1 of 4 steps/)
   await screen.type('<enter>')
-  expect(screen.text).toContain('shop receives “pay” from ann')
+  expect(screen.text).toContain('shop receives “pay o1” from ann')
   await screen.type('<home>')
   expect(screen.text).toContain('0 of 4 steps')
 })
@@ -88,7 +90,7 @@ test('loses a message, undoes a move, and keeps the moves for the next visit', {
 test('← undoes and → redoes, and without a step left, the footer says how to start over', async () => {
   const screen = await begun()
   await screen.type('<enter><enter><left><left><right>')
-  expect(screen.text).toMatch(/1 of 4 steps.*shop receives “pay”/s)
+  expect(screen.text).toMatch(/1 of 4 steps.*shop receives “pay o1”/s)
   await screen.type('<right><right>')
   expect(screen.text).toMatch(/2 of 4 steps.*nothing to redo/s)
   await screen.type('<home><enter><up><enter><up><enter><enter>')
@@ -99,7 +101,7 @@ test('← undoes and → redoes, and without a step left, the footer says how to
 
 test("a crash slides through a handler's effects, which show the written values", async () => {
   const screen = await builtIn('tcc')
-  await screen.type('<tab><tab>')
+  await screen.type('<tab><tab><tab>')
   expect(screen.text).toContain('from tm to bank ── in the menu: Crash bank partway')
   await screen.type('?<enter><down>')
   expect(screen.text).toMatch(

@@ -93,7 +93,7 @@ test('a part shows its own messages, and the last one names its lesson', async (
   await screen.sees(/Part 2 of 4.*Carl gets/s)
   expect(screen.text).not.toContain(' ask ')
   await screen.type('<enter>G')
-  await screen.sees(/Part 3 of 4.*breaker +half-open.*●─+ ask ─+▶/s)
+  await screen.sees(/Part 3 of 4.*breaker +half-open.*ask for suggestions.*▶/s)
   await screen.type('<enter>G')
   await screen.sees('Read lesson 07, “Retries, rate limits and overload”')
 })

@@ -271,7 +271,7 @@ describe('the prompt', () => {
     const course = fakeCourse()
     const screen = await inLesson(course)
     await screen.type('n<enter>:begin t2<enter>')
-    expect(screen.text).toMatch(/> begin t2\n.*begin_ok/s)
+    expect(screen.text).toMatch(/> begin t2\n.*reply committed, t2/s)
     await screen.type('<esc>q')
     const { typed } = course
       .results(LESSON)

@@ -282,7 +282,7 @@ describe('the prompt at the end of the page', () => {
       'scenario: partition leader',
     ])
     expect(screen.text).toMatch(
-      /│ write x 1\n.*✓ write_ok.*split: n1 \| n2 n3.*elected term=2.*No reply yet.*leader T2.*hold so far.*┃ ›/s,
+      /│ write x 1\n.*✓ write ok.*split: n1 \| n2 n3.*leader of term 2.*No reply yet.*leader, term 2.*hold so far.*┃ ›/s,
     )
     expect(screen.text).not.toMatch(/Figure|heartbeat|request/)
     await screen.type('<esc><up><up><right>')
@@ -347,7 +347,7 @@ describe('the prompt at the end of the page', () => {
     expect(screen.text).toContain('write KEY VALUE')
     await screen.type(' 1<ctrl-o>')
     expect(stored()).toBe(source.replace('# mine', '# mine\nwrite x 1'))
-    expect(screen.text).toMatch(/✓ write_ok.*┃ heal/s)
+    expect(screen.text).toMatch(/✓ write ok.*┃ heal/s)
     await screen.type('z')
     expect(stored()).toBe(source)
   })
@@ -355,7 +355,7 @@ describe('the prompt at the end of the page', () => {
   test('a verb follows an edit above it, and the file keeps it as it is', async () => {
     const screen = await opened(`# Why\n${cell('a', 'cluster raft-kv')}${cell('b', 'write x 1')}`)
     await screen.type('a<down><enter><enter>run 1s<enter>crash n1<esc>')
-    expect(screen.text).toMatch(/│ write x 1\n.*✓ write_ok +from n[23]/s)
+    expect(screen.text).toMatch(/│ write x 1\n.*✓ write ok +from n[23]/s)
     expect(stored()).toContain(cell('b', 'write x 1'))
   })
 
@@ -364,7 +364,7 @@ describe('the prompt at the end of the page', () => {
       `# Why\n${cell('a', 'cluster raft-kv\nrun\nrequest ann leader write\nrun 1s')}`,
     )
     await screen.type('a')
-    expect(screen.text).toMatch(/✓ write_ok(?!.*no reply)/is)
+    expect(screen.text).toMatch(/✓ write ok(?!.*no reply)/is)
   })
 
   test('the first text of an untitled notebook is its title, and Ctrl-C leaves a line in the history', async () => {
@@ -591,7 +591,7 @@ describe("Jupyter's habits", () => {
       `cluster raft-reads a b c d e\nrun\n${'request ann leader write\nrun 20ms\n'.repeat(3)}`,
     )
     await screen.resize(80, 24)
-    await screen.sees(/leader T1.*╌╌╌/s)
+    await screen.sees(/leader, term 1.*╌╌╌/s)
   })
 })
 

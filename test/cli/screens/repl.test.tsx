@@ -119,7 +119,7 @@ describe('offers', () => {
     await host.type('<down>')
     expect(host.text).toContain(` › ${first}`)
     await host.type('<enter>')
-    expect(host.text).toMatch(new RegExp(`> ${first}\\n.*✓ write_ok.*Try ↓`, 's'))
+    expect(host.text).toMatch(new RegExp(`> ${first}\\n.*✓ write ok.*Try ↓`, 's'))
   })
 
   test("typing a verb replaces them with the verb's arguments", async () => {
@@ -134,7 +134,7 @@ describe('output', () => {
   test('the offers follow the cluster, which stays on top', async () => {
     const host = await typing()
     await host.type('<down><enter>'.repeat(2))
-    expect(host.text).toMatch(/★ n1 leader T1 .*\[1 x=1\].*> write x 1.*Try ↓ +write x 2/s)
+    expect(host.text).toMatch(/★ n1 leader, term 1 .*\[1 x=1\].*> write x 1.*Try ↓ +write x 2/s)
     await host.type(`${'<down>'.repeat(4)}<enter>`)
     expect(host.text).toMatch(/n1 +down.*Try ↓.*restart n1/s)
     await host.type('<down><up><up>')
@@ -164,9 +164,9 @@ describe('output', () => {
     await host.paste(`run 1s\n${read}${read}show timeline\n`)
     expect(host.lines[2]).toMatch(/^ +ann +n1 +n2 +n3$/)
     await host.resize(80, 100)
-    expect(host.text).toContain('leader of T1')
+    expect(host.text).toContain('leader of term 1')
     expect(host.text).toMatch(/… \d+ repeated steps \(heartbeat\) until 29\d\d/)
-    expect(host.text.match(/ms +│◀.*●/g)).toHaveLength(2)
+    expect(host.text.match(/ms +│◀.*error: there is no x/g)).toHaveLength(2)
   })
 
   test('long JSON wraps between its values', async () => {

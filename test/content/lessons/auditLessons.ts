@@ -78,7 +78,9 @@ export function auditLessons(part: string): void {
       })
       for (const changed of updates ? changedFiles(file, source, text) : [])
         writeFileSync(join(folder, changed.file), changed.text)
-      expect(issues).toEqual([])
+      expect(
+        updates ? issues.filter((one) => !one.message.includes('printed something else')) : issues,
+      ).toEqual([])
       expect([...variants.values()].flatMap(sharedEndings)).toEqual([])
       const stages = cells.filter(({ figure }) => figure?.picture === 'stage' && !figure.spaceTime)
       const flaws = stages.flatMap(({ cell, figure }) => {

@@ -19,11 +19,13 @@ function operationsIn(picture: string) {
 }
 
 function isDisplayed(picture: string, post: string): boolean {
-  const posts = [...picture.matchAll(/(\w+) +→ dan +(\w) (.*)/g)].map(([, author, text, vector]) => ({
-    author: ['ann', 'bob', 'carl'].indexOf(author!),
-    text,
-    vector: vector!.split(' ').map(Number),
-  }))
+  const posts = [...picture.matchAll(/(\w+) +→ dan +post (\w), vector \[(.*)\]/g)].map(
+    ([, author, text, vector]) => ({
+      author: ['ann', 'bob', 'carl'].indexOf(author!),
+      text,
+      vector: vector!.split(' ').map(Number),
+    }),
+  )
   return posts
     .find(({ text }) => text === post)!
     .vector.every(
@@ -61,8 +63,8 @@ function passesFence(picture: string, worker: string): boolean {
 
 function staysSuspect(picture: string, member: string): boolean {
   const reports = rowsOf(picture, /^. s[123]/).map((row) => {
-    const found = new RegExp(`${member}(?:#(\\d+))?`).exec(row)!
-    return { incarnation: Number(found[1] ?? 0), isSuspect: found.index >= picture.indexOf('suspect') }
+    const incarnation = Number(new RegExp(`${member}=(\\d+)`).exec(row)?.[1] ?? 0)
+    return { incarnation, isSuspect: row.indexOf(member) >= picture.indexOf('suspect') }
   })
   return reports.some(
     (one) => one.isSuspect && reports.every(({ incarnation }) => incarnation <= one.incarnation),

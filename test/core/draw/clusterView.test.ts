@@ -32,18 +32,18 @@ describe('show cluster', () => {
 
   test('aligns the logs, and marks the leader, the partition and what a crashed node has on disk', () => {
     expect(viewText(view).split('\n').slice(0, 5)).toEqual([
-      '                   1    2',
-      '★ n1 leader T1    [1 a](1 b)',
-      '╌╌ partition ╌╌╌╌╌╌╌╌╌╌╌╌╌╌╌',
-      '● n2 follower T1  [1 a]',
-      '✗ n3 down         (1 a)',
+      '                        1    2',
+      '★ n1 leader, term 1    [1 a](1 b)',
+      '╌╌ partition ╌╌╌╌╌╌╌╌╌╌╌╌╌╌╌╌╌╌╌╌',
+      '● n2 follower, term 1  [1 a]',
+      '✗ n3 down              (1 a)',
     ])
   })
 
   test('says the same in words', () => {
     const spoken = viewText(view, { width: 200, sentences: true })
     expect(spoken).toContain(
-      'n1: leader T1; entry 1 is a from term 1, committed; entry 2 is b from term 1, not known to be committed.',
+      'n1: leader, term 1; entry 1 is a from term 1, committed; entry 2 is b from term 1, not known to be committed.',
     )
     expect(spoken).toContain('A partition separates n1 from n2, n3.')
   })
@@ -75,7 +75,7 @@ describe('show cluster', () => {
       after(`cluster raft-log ${names.join(' ')}`, 'crash n2').execute('show cluster').view!,
     )
     expect(text).toMatch(/^● ✗ ● ●/)
-    expect(text).toContain('● 19: follower T0')
+    expect(text).toContain('● 19: follower, term 0')
   })
 
   test.each(protocols.map(({ name }) => name))('fits a narrow screen and can be saved: %s', (name) => {
@@ -102,7 +102,7 @@ describe('watch with a time', () => {
     ).current.moments.flatMap(({ choice }) => ('picks' in choice ? choice.picks! : []))
     expect(new Set(picks).size).toBeGreaterThan(10)
     expect(viewText(after('cluster raft-log').execute('watch 400ms').view!)).toMatch(
-      /At [\d.]+ ms, n\d: leader T1\./,
+      /At [\d.]+ ms, n\d: leader, term 1\./,
     )
   })
 

@@ -2,12 +2,13 @@
 import { describe, expect, test } from 'vitest'
 import { randomStream } from '../../../src/core/base/random.ts'
 import { withoutMarkings } from '../../../src/core/base/text/localizableText.ts'
-import { timelineFrame } from '../../../src/core/draw/paint/paintTimeline.ts'
+import { lineText } from '../../../src/core/base/views/view.ts'
 import { recordSpaceTime } from '../../../src/core/draw/spaceTime/recordSpaceTime.ts'
+import { timelineFrame } from '../../../src/core/draw/spaceTime/text/laneFrame.ts'
 import { paintDiagram } from '../../../src/core/draw/spaceTime/text/paintDiagram.ts'
+import { drawTimeline } from '../../../src/core/draw/spaceTime/text/timelineLines.ts'
 import { bareDiagram } from '../../../src/core/draw/spaceTime/timelineDiagram.ts'
 import { viewText } from '../../../src/core/draw/text.ts'
-import { withEarlierSends } from '../../../src/core/draw/timeline/earlierSends.ts'
 import { timelineOf } from '../../../src/core/draw/timeline/timeline.ts'
 import { alternatives, protocols } from '../../../src/core/protocols/index.ts'
 import { commands } from '../../../src/core/scenario/commands/index.ts'
@@ -32,26 +33,33 @@ describe('a vote that arrives after its sender has crashed', () => {
   test('leaves before the crash in a diagram', () => {
     expect(`\n${viewText(view, { width: 80, spaceTime: true })}`).toMatchInlineSnapshot(`
       "
-                ann             tm              rm1             rm2
-        1 ms    ●──begin───────▶│               │               │
-        2 ms    │               ●──prepare─────▶┼──────────────▶│
-                │               │        yes ╭──●               │
-                │               │            ┆  ✗ crash         │
-        3 ms    │               │◀──────yes──╯                  │"
+                ann              tm               rm1              rm2
+        1 ms    ●──begin t1─────▶│                │                │
+        2 ms    │                ●──prepare t1───▶┼───────────────▶│
+                │               vote yes on t1 ╭──●                │
+                │                │             ┆  ✗ crash          │
+        3 ms    │ vote yes on t1 │◀────────────╯                   │"
     `)
   })
 
-  test('is the only message that a displayed timeline marks as sent earlier', () => {
-    const marked = viewText(withEarlierSends(view))
-      .split('\n')
-      .filter((line) => line.includes('sent earlier'))
-    expect(marked).toEqual([expect.stringMatching(/◀─+yes──●/)])
+  test('is the only message that a timeline puts on a rail, or else marks as sent earlier', () => {
+    expect(viewText(view)).toMatchInlineSnapshot(`
+      "          ann              tm               rm1              rm2
+        1 ms    ●──begin t1─────▶│                │                │
+        2 ms    │                ●──prepare t1───▶│                │
+                │                │             ╭──● vote yes on t1 │
+        2 ms    │                ●──prepare t1─┆──┼───────────────▶│
+        2 ms    │                │             ┆  ✗ crash          │
+        3 ms    │ vote yes on t1 │◀────────────╯                   │"
+    `)
+    const { lines } = drawTimeline(view, 80, { hasRails: false })
+    const marked = lines.map(({ line }) => lineText(line)).filter((line) => line.includes('sent earlier'))
+    expect(marked).toEqual([expect.stringMatching(/◀.*vote yes on t1 \(sent earlier\)/)])
   })
 
-  test('leaves recorded output and JSON as they were', () => {
+  test('has one row once JSON has lost when it was sent', () => {
     expect(JSON.stringify(withoutMarkings(view))).not.toContain('stepsInFlight')
-    expect(viewText(view)).toBe(viewText(withoutMarkings(view)))
-    expect(viewText(view)).toMatch(/crash.*\n.*◀─+yes──● +│$/)
+    expect(viewText(withoutMarkings(view))).toMatch(/crash.*\n.*◀.*vote yes on t1─*● +│$/)
   })
 
   test('has the same origin in a timeline that is built in two parts', () => {

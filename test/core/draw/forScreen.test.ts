@@ -26,7 +26,7 @@ test('a screen shows each pick among several options, and one row for idle steps
          3    ●──roll────────▶│
               │               » picks option 3 of 3
               │               ✓ only eyes=3
-         5   nothing happens until 11 ms
+         5    ╌╌ nothing happens until 11 ms
          6    » asks node: roll
          7    ●──roll────────▶│
               │               » picks option 1 of 3

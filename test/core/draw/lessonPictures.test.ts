@@ -135,7 +135,12 @@ const CASES: readonly (readonly [cell: string, how: string, ...facts: (string | 
     'share r0.',
   ],
 
-  ['03 one-copy', 'show spans', 'From 0 ms to 2 ms, ann: put: ok', 'From 1 ms to 3 ms, bob: get: new'],
+  [
+    '03 one-copy',
+    'show spans',
+    'From 0 ms to 2 ms, ann: put new: put ok',
+    'From 1 ms to 3 ms, bob: get: returns new',
+  ],
   [
     '08 paused',
     'show spans',
@@ -161,7 +166,7 @@ const CASES: readonly (readonly [cell: string, how: string, ...facts: (string | 
     '25 slow-clock',
     'show spans',
     'n1: lease, until 767.8 ms (clock at 1/4)',
-    /n3: leader T2.*Linearizable is violated/,
+    /n3: leader, term 2.*Linearizable is violated/,
   ],
   [
     '36 split-brain',
@@ -178,8 +183,18 @@ const CASES: readonly (readonly [cell: string, how: string, ...facts: (string | 
     'db: bob reads snapshot 0',
     'Serializable is violated',
   ],
-  ['40 two-segments', 'show spans', /next: ID 1\..*next: ID 1001.*next: ID 2\./, 'g2: segment up to 2000'],
-  ['40 rollback', 'show spans', /ann: next: ID 1110.*carl: next: ID 1110/, 'g1: clock behind timestamp 13'],
+  [
+    '40 two-segments',
+    'show spans',
+    /next ID: ID 1\..*next ID: ID 1001.*next ID: ID 2\./,
+    'g2: segment up to 2000',
+  ],
+  [
+    '40 rollback',
+    'show spans',
+    /ann: next ID: ID 1110.*carl: next ID: ID 1110/,
+    'g1: clock behind timestamp 13',
+  ],
 
   ['29 registry', 'show tree', 'lock-1: ann; lowest, so it owns the lock; watched by'],
   ['29 old-address', 'show tree n1', 'Under "/ at n1", db: new'],

@@ -1,12 +1,17 @@
 /** Tests the layout of timelines, especially at narrow widths. */
 import fc from 'fast-check'
-import { expect, test } from 'vitest'
+import { describe, expect, test } from 'vitest'
 import { lineText } from '../../../src/core/base/views/view.ts'
-import { paintTimeline } from '../../../src/core/draw/paint/paintTimeline.ts'
+import { drawTimeline } from '../../../src/core/draw/spaceTime/text/timelineLines.ts'
 import { timelineSentences, viewText } from '../../../src/core/draw/text.ts'
 
+function paint(view, width: number): string[] {
+  const { headings, lines } = drawTimeline(view, width)
+  return [...headings, ...lines.map(({ line }) => line)].map(lineText)
+}
+
 const headings = (lanes: readonly string[], width: number): string[] =>
-  paintTimeline({ kind: 'timeline', lanes, rows: [] }, width).map(({ line }) => lineText(line))
+  paint({ kind: 'timeline', lanes, rows: [] }, width)
 
 test('lane names are staggered if they do not fit on one line, and keep their digits if shortened', () => {
   expect(headings(['client', 'tm', 'rm1'], 76)).toEqual(['          client          tm              rm1'])
@@ -47,17 +52,19 @@ test('every lane name is shown, at least in part, without overlapping or overflo
 test('a long note is truncated with an ellipsis', () => {
   const what = { kind: 'note', text: 'nothing happens until 1423.166 ms' } as const
   const view = { kind: 'timeline', lanes: ['a', 'b'], rows: [{ step: 1, label: '1', what }] } as const
-  const [wide, narrow] = [76, 34].map((width) => lineText(paintTimeline(view, width).at(-1)!.line).trimEnd())
+  const [wide, narrow] = [76, 34].map((width) => paint(view, width).at(-1))
   expect(wide).toContain('nothing happens until 1423.166 ms')
-  expect(narrow).toMatch(/nothing happens until .*…$/)
+  expect(narrow).toMatch(/nothing happens .*…$/)
 })
 
 test('the last lane is drawn at every width', () => {
   const lanes = ['n1', 'n2', 'n3', 'n4', 'n5', 'n6', 'n7']
   for (let width = 34; width <= 80; width += 1) {
-    const rows = [{ step: 0, label: '#0', what: { kind: 'note', text: '' } }] as const
-    const [, line] = paintTimeline({ kind: 'timeline', lanes, rows: [...rows] }, width)
-    expect(lineText(line!.line).match(/[│|]/g), `at ${width} columns`).toHaveLength(lanes.length)
+    const rows = [
+      { step: 0, label: '#0', what: { kind: 'mark', lane: 'n1', mark: 'within', text: '' } },
+    ] as const
+    const line = paint({ kind: 'timeline', lanes, rows }, width).at(-1)
+    expect(line.match(/[│|]/g), `at ${width} columns`).toHaveLength(lanes.length)
   }
 })
 
@@ -69,8 +76,7 @@ test('lanes and notes do not overwrite a long time label', () => {
       { step: 2, label, what: { kind: 'note', text: 'the partition heals' } },
     ] as const
     for (const width of [34, 76]) {
-      const lines = paintTimeline({ kind: 'timeline', lanes: ['a', 'b'], rows }, width)
-      const texts = lines.slice(1).map(({ line }) => lineText(line))
+      const texts = paint({ kind: 'timeline', lanes: ['a', 'b'], rows }, width).slice(1)
       for (const text of texts) {
         expect(text.trimStart().startsWith(`${label} `), `${width} columns: ${text}`).toBe(true)
         expect(text.length).toBeLessThanOrEqual(width)
@@ -80,21 +86,31 @@ test('lanes and notes do not overwrite a long time label', () => {
   }
 })
 
-test('a long message label extends over crossed lanes or is repeated after the last lane', () => {
-  const arrow = (from: string, to: string, text = 'accepted 0 A') => {
-    const what = { kind: 'message', from, to, text, fate: 'received' } as const
-    const view = {
-      kind: 'timeline',
-      lanes: ['a', 'b', 'c', 'd', 'e'],
-      rows: [{ label: '1', step: 0, what }],
-    } as const
-    return lineText(paintTimeline(view, 72).at(-1)!.line)
+describe('a label', () => {
+  const arrow = (lanes: string, from: string, to: string, text: string): string => {
+    const what = { kind: 'message', from, to, text, fate: 'received' }
+    return paint({ kind: 'timeline', lanes: [...lanes], rows: [{ label: '1', step: 0, what }] }, 80).join(
+      '\n',
+    )
   }
-  expect(arrow('a', 'c')).toBe('     1    ●accepted 0 A──────────▶│           │           │')
-  expect(arrow('c', 'a')).toBe('     1    │◀──────────accepted 0 A●           │           │')
-  expect(arrow('a', 'b')).toBe('     1    ●accepted …▶│           │           │           │ accepted 0 A')
-  // This label is too long even for the right margin.
-  expect(arrow('a', 'b', 'accepted 10 A')).toBe('     1    ●accepted …▶│           │           │           │')
+
+  test('moves three lanes apart until it fits on its arrow', () => {
+    expect(arrow('abc', 'a', 'b', 'attack signed by c and l2')).toMatch(/●─attack signed by c and l2▶│ +│$/)
+  })
+
+  test('goes beside its arrow among five lanes, and is never cut', () => {
+    for (const from of 'abcde')
+      for (const to of 'abcde'.replace(from, ''))
+        expect(arrow('abcde', from, to, 'AppendEntries term 1, x=1')).toContain('AppendEntries term 1, x=1')
+  })
+
+  test('that is too long for that breaks at its comma', () => {
+    const lines = arrow('abcde', 'c', 'd', 'ACKEPOCH currentEpoch 1, last zxid 1.2').split('\n')
+    expect(lines.slice(1)).toEqual([
+      expect.stringContaining('ACKEPOCH currentEpoch 1, '),
+      expect.stringContaining(' last zxid 1.2 '),
+    ])
+  })
 })
 
 test('an empty timeline shows a placeholder, also for screen readers', () => {

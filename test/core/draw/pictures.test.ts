@@ -90,7 +90,7 @@ describe('layout', () => {
   test('a deadline on a slow clock is drawn in true time', () => {
     const session = after('cluster leases server a', 'clock a rate=1/2', 'request ann a get', 'run 10ms')
     expect(viewText(session.execute('show spans').view!)).toMatchInlineSnapshot(`
-      "ann       ┣━━━━━┫ get: (empty)
+      "ann       ┣━━━━━┫ get: returns (empty)
       server      ┣━ lease for a, until 42 ms ━━━━━━━━━━━━━━┫
       a             ┣━ trusts its copy, until 66.5 ms (clock at 1/2) ━━━━━━━━━━━━━━━┫
               ┬───────────────────────┬───────────────────┬───────────────────┬───────

@@ -97,7 +97,7 @@ describe('the step that sent a message', () => {
 
   test("doesn't make a duplicate an action of the original's sender", () => {
     const steps = stepsOf(session.current.model, session.current.moments)
-    expect(steps[2].did.map(({ text }) => text)).toContain('sends yes to tm')
+    expect(steps[2].did.map(({ text }) => text)).toContain('sends vote yes on t1 to tm')
     expect(steps[4].did).toEqual([])
   })
 

@@ -103,7 +103,11 @@ export function textFlaws(
           demand(line[columns.get(arrow.from)] === '●', `no dot at ${arrow.from}`)
           marks.push(sending(arrow, y))
         }
-        for (const { from } of stroke.railed) rails.set(opened.shift(), from)
+        for (const { from, ended } of stroke.railed) {
+          const x = opened.shift()
+          // A message that the violation needs may stay in flight.
+          if (ended !== Infinity) rails.set(x, from)
+        }
         stroke.direct.forEach(end)
       }
     }

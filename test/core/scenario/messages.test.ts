@@ -23,7 +23,7 @@ test('a message can be selected by its label as well as its type', () => {
   expect(byLabel.world).toEqual(byType.world)
   expect(played(...PAID).complete('deliver ')).toEqual(expect.arrayContaining(['paid', 'pay_ok']))
   expect(() => played(...PAID).execute('deliver pay')).toThrow(
-    'no pay is in flight; there is paid (shop to ann)',
+    'no pay is in flight; there is paid o1 (shop to ann)',
   )
 })
 

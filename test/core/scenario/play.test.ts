@@ -281,7 +281,7 @@ describe('an error shows the column, the expected input and a suggestion, and le
     [
       'a message that the Byzantine node cannot send',
       ['cluster signed-messages', 'traitor l1 tells l2 saying="retreat :c:l3"'],
-      '                           ^ no message that it could send is called "retreat :c:l3"; there are attack :c, attack :c!',
+      '                           ^ no message that it could send is called "retreat :c:l3"; there are attack forged as c, attack forged as c, signed by l1, attack signed by c',
     ],
     [
       'a whole message combined with a field',
@@ -425,7 +425,7 @@ describe('an error shows the column, the expected input and a suggestion, and le
     [
       'a message that is not in flight',
       [...begun, 'deliver vote tm'],
-      'no vote tm is in flight; there is prepare row=a tx=t1 (tm to rm1), prepare row=a tx=t1 (tm to rm2)',
+      'no vote tm is in flight; there is prepare t1 (tm to rm1), prepare t1 (tm to rm2)',
     ],
     ['a delivery to a node that is down', [...begun, 'crash rm1', 'deliver prepare rm1'], 'rm1 is down'],
     [
@@ -539,10 +539,10 @@ describe('completion', () => {
     expect(session.complete('traitor c tells ')).toEqual(['l1', 'l2', 'all'])
     expect(session.complete('traitor c tells l2 v')).toEqual(['value='])
     expect(session.complete('traitor l1 tells l2 saying')).toEqual([
-      'saying="attack :c!"',
-      'saying="attack :c!:l1"',
-      'saying="retreat :c!"',
-      'saying="retreat :c!:l1"',
+      'saying="attack forged as c"',
+      'saying="attack forged as c, signed by l1"',
+      'saying="retreat forged as c"',
+      'saying="retreat forged as c, signed by l1"',
     ])
     session.execute('save one')
     expect(session.complete('compare l2 with ')).toEqual(['one'])

@@ -57,7 +57,7 @@ test('leader stands for the newest leader, and waits for one', () => {
 test('the note of a run starts with the reply to the client and contains no JSON', () => {
   const session = sessionAfter([...ELECTED, 'request ann leader write key=x value=1'])
   const notes = ['step', 'step', 'run 50ms'].map((line) => session.execute(line).note)
-  expect(notes[2]).toMatch(/^\d+ steps, until \d+ ms; ann receives write_ok; /)
+  expect(notes[2]).toMatch(/^\d+ steps, until \d+ ms; ann receives write ok; /)
   expect(notes.join()).not.toContain('{')
 })
 

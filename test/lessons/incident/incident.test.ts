@@ -96,7 +96,7 @@ describe('what a learner can see', () => {
     new Investigation(evidence, truth, { seed: 1 }, undefined, () => {})
 
   test.each([
-    ['stale-price', 39, 'delete-first', /^updated the database/, /admin wouldn't have sent “update” to db/],
+    ['stale-price', 39, 'delete-first', /^updated the database/, /admin wouldn't have sent “UPDATE” to db/],
     ['stale-price', 1, 'no-check', /^deleted the cache entry/, /admin wouldn't have logged “sent delete #/],
     ['vanished-write', 1, 'async', /stored up to entry 1$/, /logged “confirmed w\d+ to the client” earlier/],
     ['two-leaders', 52, 'vote-in-memory', /^refused n3 a vote for T2/, /logged “.*voted for n3 in T2”/],

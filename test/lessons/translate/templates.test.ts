@@ -2,8 +2,8 @@
 
 import { expect, test } from 'vitest'
 import { label } from '../../../src/core/base/text/localizableText.ts'
-import { lineText, type View } from '../../../src/core/base/views/view.ts'
-import { paintTimeline } from '../../../src/core/draw/paint/paintTimeline.ts'
+import type { View } from '../../../src/core/base/views/view.ts'
+import { viewText } from '../../../src/core/draw/text.ts'
 import { createTranslator } from '../../../src/core/draw/translate/createTranslator.ts'
 import { Templates } from '../../../src/core/draw/translate/templates.ts'
 import { textWidth } from '../../../src/core/draw/wrap.ts'
@@ -226,6 +226,6 @@ test('wide characters leave the lanes of a timeline in line', () => {
     { kind: 'mark', lane: 'a', mark: 'output', text: '已提交' },
   ].map((what, step) => ({ label: '', step, what }))
   const view = { kind: 'timeline', lanes: ['a', 'b', 'c'], rows } as View
-  const lines = paintTimeline(view, 60).map(({ line }) => textWidth(lineText(line)))
-  expect(lines).toEqual([43, 43, 43])
+  const lines = viewText(view, { width: 90 }).split('\n').map(textWidth)
+  expect(lines).toEqual([69, 69, 69])
 })

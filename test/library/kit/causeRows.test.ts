@@ -65,7 +65,7 @@ test('a request shows its seq, and only the same request of the same client is a
   ])
     run.request('n1', { type: 'put', seq }, client).deliver({ type: 'put' })
   const arrows = rowsOf(run).flatMap(({ what }) => (what.kind === 'message' ? [what.text] : []))
-  expect(arrows).toEqual(['put #4', 'put #4', 'put #5', '#5 again'])
+  expect(arrows).toEqual(['put seq=4', 'put seq=4', 'put seq=5', 'seq 5 again'])
 })
 
 test('a reply ahead of a sync is marked only if it arrives and a crash loses the write', () => {

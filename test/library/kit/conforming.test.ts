@@ -9,8 +9,7 @@ import {
   move,
   type Specification,
 } from '../../../src/checks.ts'
-import { lineText } from '../../../src/core/base/views/view.ts'
-import { paintTimeline } from '../../../src/core/draw/paint/paintTimeline.ts'
+import { viewText } from '../../../src/core/draw/text.ts'
 import type { Message } from '../../../src/core/node/node.ts'
 import { sharedCalls, WORK } from '../../../src/host/sandbox/watchdog.ts'
 import { CheckRun, currentRun, setCurrentRun } from '../../../src/library/kit/checkRun.ts'
@@ -80,7 +79,7 @@ function failureOf(take: OnTake) {
   const failure = conforming(specOf(take)).failure ?? expect.unreachable('the node conformed')
   const { model, trace } = failure.story!
   const { picture, token } = storyOf(model, trace, 'test')
-  const lines = paintTimeline(picture, 80).map(({ line }) => lineText(line))
+  const lines = viewText(picture).split('\n')
   return { ...failure, model, trace, token, lines }
 }
 

@@ -58,6 +58,13 @@ export const SECTIONS: readonly Section[] = [
     names: 'makeModel ModelInput ModelOptions DiskMode Model ClientRequest onlyProperties',
   },
   {
+    title: 'Labels',
+    introduction: [
+      "A protocol's `label` names its messages and outputs in every diagram and at the prompt. Start with the paper's name, give each number its noun, and put the field that the receiver decides on first.",
+    ],
+    names: 'Label labelBy Labeler formatValue valuePart labels commitLabel',
+  },
+  {
     title: 'Assertions and verdicts',
     introduction: [
       '`explored`, `simulated` and `hunted` return a value for `assertHolds` or `toHold`. `explore`, `simulate` and `fuzz` return a result that you can inspect.',
@@ -104,7 +111,7 @@ export const SECTIONS: readonly Section[] = [
       '[Protocols](protocols.md) describes each built-in protocol. A few are also exported by name, for the checks of exercises.',
     ],
     names: `protocols consensus effectOnce linearizableRegister linearizableMap atomicCommit agreement stability termination
-      nonBlocking commitLabel electionSafety leaderAppendOnly logMatching leaderCompleteness stateMachineSafety replicatedSet
+      nonBlocking electionSafety leaderAppendOnly logMatching leaderCompleteness stateMachineSafety replicatedSet
       gossipProperties messaging sagaProperties raftMembers membersServer Membership pbft oralMessages signedMessages`,
   },
   {

@@ -130,7 +130,7 @@ describe('a served protocol', { tags: 'ci' }, () => {
     expect([result.code, result.err]).toEqual([0, ''])
     expect(result.out).toContain('first start')
     expect(result.out).toContain('restart')
-    expect(result.out).toContain('leader of T2')
+    expect(result.out).toContain('leader of term 2')
     const changed = readFileSync(file, 'utf8').replace(/"hash":"[^"]*"/, '"hash":"00000000"')
     const other = written('changed.jsonl', changed)
     expect(splitbrain('replay', other).out).toContain('raft-kv has changed since this trace was written')

@@ -84,7 +84,7 @@ test('a timeline is exported as an image with alt text, and as plain text', () =
   const [wire, timeline] = paid.outputs
   expect(wire).toMatchObject({ output_type: 'stream', name: 'stdout' })
   if (timeline?.output_type !== 'display_data') throw new Error('no picture')
-  expect(timeline.data['text/plain']!.join('')).toContain('●──pay─')
+  expect(timeline.data['text/plain']!.join('')).toContain('●──pay o1─')
   const html = timeline.data['text/html']!.join('')
   const [, alt, svg] = /^<img alt="([^"]+)" src="data:image\/svg\+xml;base64,([^"]+)">/.exec(html)!
   expect(alt).toContain('pay')

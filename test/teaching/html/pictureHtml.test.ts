@@ -94,7 +94,7 @@ describe('logs', () => {
 
   test.each([
     ['multi-paxos', /accept n\d → n\d in flight pay B\d/],
-    ['zab', /sync n\d → n\d in flight pay E\d/],
+    ['zab', /NEWLEADER.* n\d → n\d in flight pay E\d/],
   ])('%s declares the entries in its messages', (protocol, packet) => {
     const submits = ['n1', 'n2', 'n3'].map((to) => `request ${to}c ${to} submit command=pay`)
     const run = scenesOf(

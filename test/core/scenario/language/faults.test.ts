@@ -155,7 +155,7 @@ test('a lie is named by its fields, and the prompt shows it in flight', () => {
     [{ signature: 'forged' }],
   ])
   expect(new Typist('pbft').type('send submit A', 'r0 tells r1 prePrepare command=fake')).toMatch(
-    /r0 → r1 +prePrepare.*fake +in flight/,
+    /r0 → r1 +PRE-PREPARE fake, seq 1, view 0 +in flight/,
   )
 })
 

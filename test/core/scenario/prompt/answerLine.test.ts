@@ -66,7 +66,7 @@ describe('a message', () => {
   test('is selected by a value, even behind another on its route', () => {
     const typist = new Typist('gossip')
     typist.type('send put x one', 'dup next', 'request client a put value=two')
-    expect(typist.type('drop value=two')).toMatch(/value=two +lost/)
+    expect(typist.type('drop value=two')).toMatch(/put x=two +lost/)
     const steps = typist.session.current.moments.length
     typist.type('deliver every put')
     expect(typist.session.current.moments).toHaveLength(steps + 2)
@@ -87,7 +87,7 @@ describe('a message', () => {
 
 test('a setting shows the repeated run from where it differs', () => {
   const typist = new Typist('two-phase-commit')
-  expect(typist.type('begin', 'votes=no')).toMatch(/From step 3 on.*yes=false.*decision=abort/s)
+  expect(typist.type('begin', 'votes=no')).toMatch(/From step 3 on.*vote no on t1.*abort t1/s)
 })
 
 test('check is the full check, and check quick leaves out what needs a settled run', () => {
@@ -134,9 +134,7 @@ test('run says that a request is still open', () => {
 })
 
 test('why traces a reply back to its request', () => {
-  expect(afterWrite().type('why')).toMatch(
-    /client → n1 +write.*AppendEntries .*AppendEntriesResult.*write_ok/s,
-  )
+  expect(afterWrite().type('why')).toMatch(/client → n1 +write.*AppendEntries .*success.*write ok/s)
 })
 
 test('why says what keeps a node in its status', () => {
@@ -253,7 +251,7 @@ test('help and Tab know the verbs', () => {
 })
 
 test('a read returns what a write has stored', () => {
-  expect(new Typist('raft-kv').type('write x 7', 'read x')).toContain('read_ok value=7')
+  expect(new Typist('raft-kv').type('write x 7', 'read x')).toContain('returns value 7')
 })
 
 test.each([

@@ -10,18 +10,18 @@ const lastRow = (answer: string) => answer.split('\n').at(-1)
 test('a write survives the crash of its leader', () => {
   const typist = new Typist('raft-kv')
   expect(typist.type('write x 1')).toMatchInlineSnapshot(`
-    "190 ms  n1           elected term=1, append index=1 command=no-op
-    201 ms  client → n1  write key=x value=1
-    202 ms  n1 → n2 n3   AppendEntries term=1 entries=[1 item] prevLogIndex=1
-    203 ms  n2 n3 → n1   AppendEntriesResult success=true term=1 answered=2
-    ✓ write_ok  from n1, after 4 ms"
+    "190 ms  n1           leader of term 1; append no-op, index 1
+    201 ms  client → n1  write x=1
+    202 ms  n1 → n2 n3   AppendEntries term 1, x=1, prevLogIndex 1
+    203 ms  n2 n3 → n1   success term 1, index 2
+    ✓ write ok  from n1, after 4 ms"
   `)
   expect(typist.type('crash leader', 'read x')).toMatchInlineSnapshot(`
-    "430 ms  n3           elected term=2, append index=3 command=no-op
-    505 ms  client → n3  read key=x
-            n3 → n1 n2   AppendEntries term=2  didn't reach n1
-    507 ms  n2 → n3      AppendEntriesResult success=true term=2 answered=4
-    ✓ read_ok value=1  from n3, after 4 ms"
+    "430 ms  n3           leader of term 2; append no-op, index 3
+    505 ms  client → n3  read x
+            n3 → n1 n2   AppendEntries term 2, leaderCommit 3  didn't reach n1
+    507 ms  n2 → n3      success term 2, index 4
+    ✓ returns value 1  from n3, after 4 ms"
   `)
 })
 
@@ -61,7 +61,7 @@ test.each([
 
 test('Paxos chooses the value that you propose, or says why not', () => {
   const typist = new Typist('paxos')
-  expect(lastRow(typist.type('propose 42'))).toMatch(/^✓ propose_ok value=42/)
+  expect(lastRow(typist.type('propose 42'))).toMatch(/^✓ reply chosen value 42/)
   expect(lastRow(typist.type('propose 43'))).toMatchInlineSnapshot(
     `"! Not your 43: p1 had already sent 42, in accept at 3 ms."`,
   )
@@ -92,7 +92,7 @@ describe('a request without a reply', () => {
   test('prints its reply as soon as it comes, even after another request', () => {
     const typist = new Typist('raft-kv')
     typist.type('write x 1', 'crash n2', 'crash n3', 'write x 2', 'write y 3', 'restart all')
-    expect(typist.type('run 1s')).toMatch(/✓ write_ok .*key=x value=2/)
+    expect(typist.type('run 1s')).toMatch(/✓ write ok .*write x=2/)
   })
 })
 
@@ -104,7 +104,7 @@ test('send stops before the first delivery, and is offered after the first verb'
   expect(typist.session.world.timeUs).toBe(before)
   expect(typist.offers[0]).toBe('step')
   expect(typist.type('step')).toMatch(/n1 → n2 n3 +AppendEntries .*in flight/)
-  expect(lastRow(typist.type('run'))).toMatch(/^✓ write_ok/)
+  expect(lastRow(typist.type('run'))).toMatch(/^✓ write ok/)
 })
 
 test.each([

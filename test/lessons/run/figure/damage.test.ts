@@ -62,9 +62,9 @@ describe('# Draw:', () => {
     const run = 'cluster signed-messages c l1 l2\n\nrun 1ms\ntraitor l1 tells l2 value=retreat\nrun 30ms'
     const labelsOf = (options: string) =>
       record(`# Draw: down${options}\n${run}`).run.spaceTime!.arrows.map(({ label }) => label.text)
-    expect(labelsOf('')).toContain('retreat :c!:l1')
+    expect(labelsOf('')).toContain('retreat forged as c')
     expect(new Set(labelsOf(', long labels'))).toEqual(
-      new Set(['attack signed c', 'attack signed c, l2', 'forged retreat']),
+      new Set(['attack signed by c', 'attack signed by c and l2', 'retreat forged as c, signed by l1']),
     )
   })
 })

@@ -56,10 +56,10 @@ describe('a cell without comments', () => {
     expect(said).toEqual([
       'client has sent the request “begin” to tm.',
       'tm receives “begin” from client, sets t1 to “collecting”, and sends “prepare” to rm1 and rm2.',
-      'rm1 receives “prepare” from tm, is now in doubt, and sends “yes” to tm.',
-      'rm2 receives “prepare” from tm, is now in doubt, and sends “yes” to tm.',
-      'tm receives “yes” from rm1 and sets t1 to “Yes: rm1”.',
-      'tm receives “yes” from rm2, commits, and sends “commit” to rm1, rm2 and client.',
+      'rm1 receives “prepare” from tm, is now in doubt, and sends “vote yes” to tm.',
+      'rm2 receives “prepare” from tm, is now in doubt, and sends “vote yes” to tm.',
+      'tm receives “vote yes” from rm1 and sets t1 to “Yes: rm1”.',
+      'tm receives “vote yes” from rm2, commits, sends “commit” to rm1 and rm2, and responds to client with “reply committed”.',
       'rm1 receives “commit” from tm and crashes.',
       'rm1 restarts and aborts.',
     ])
@@ -147,7 +147,7 @@ describe('a cell without comments', () => {
   test('folds the heartbeats of a long run, and ends in its last state', { tags: 'full' }, () => {
     const { figure, said } = played(['cluster raft-log n1 n2 n3', 'fire n1 election', 'run 2s', 'show log'])
     expect(figure.picture).toBe('logs')
-    expect(said.filter((sentence) => sentence.includes('heartbeat')).length).toBeLessThan(2)
+    expect(said.filter((sentence) => /heartbeat.* timer/.test(sentence)).length).toBeLessThan(2)
     expect(figure.scenes.at(-1).timeMs).toBeGreaterThan(2000)
   })
 
@@ -160,7 +160,10 @@ describe('a cell without comments', () => {
     expect(
       figure.scenes.map(({ messages }) => messages.some(({ fate }) => fate === 'lost')).indexOf(true),
     ).toBe(4)
-    expect(figure.scenes.at(-1).clients).toMatchObject([{ hue: 'good' }, { reply: '(empty)', hue: 'bad' }])
+    expect(figure.scenes.at(-1).clients).toMatchObject([
+      { hue: 'good' },
+      { reply: 'returns (empty)', hue: 'bad' },
+    ])
   })
 
   test('delivers each message of an example once, even if the network keeps them all', () => {

@@ -140,7 +140,7 @@ describe('a setting of a released lesson', () => {
     const correct = at('correct', '1')
     expect(said(correct).slice(1, 3)).toEqual([
       'Prepare.',
-      'rm1 receives “prepare” from tm, is now in doubt, and sends “yes” to tm.',
+      'rm1 receives “prepare” from tm, is now in doubt, and sends “vote yes” to tm.',
     ])
     expect(said(correct).at(-1)).toBe('All is well.')
     expect(captionAt(cell, correct)).toBe('With “fsync” on')

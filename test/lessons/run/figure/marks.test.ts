@@ -118,11 +118,11 @@ test('lanes show a request in its own step, and its response only once that has 
     'run 20ms',
     'show spans',
   )
-  expect(texts.map((text) => /begin(: commit)?/.exec(text)?.[0])).toEqual([
+  expect(texts.map((text) => /begin(: reply committed)?/.exec(text)?.[0])).toEqual([
     undefined,
     undefined,
     'begin',
-    'begin: commit',
+    'begin: reply committed',
   ])
 })
 

@@ -56,14 +56,16 @@ describe('a recording', () => {
         'rm1 prepare',
         'rm1 prepare (duplicate)',
         'rm2 prepare (late)',
-        'tm yes (lost)',
+        'tm vote yes (lost)',
       ]),
     )
   })
 
   test("gives a message its author's name", () => {
     const { diagram, cell } = played('# Show: t1, send prepare as PREPARE, send vote', ...FAULTS)
-    expect(new Set(diagram.arrows.map(({ label }) => label.text))).toEqual(new Set(['PREPARE', 'yes', 'no']))
+    expect(new Set(diagram.arrows.map(({ label }) => label.text))).toEqual(
+      new Set(['PREPARE', 'vote yes', 'vote no']),
+    )
     expect(figureTexts(cell)).toEqual([])
   })
 
@@ -88,7 +90,7 @@ describe('a recording', () => {
   test('has only the variables and messages that the author selects', () => {
     const { notes, arrows, lanes } = played('# Show: locks, send vote', ...BEGIN, 'deliver all').diagram
     expect(lanes).toEqual(['tm', 'rm1', 'rm2'])
-    expect(arrows.map(arrowText)).toEqual(['yes', 'yes'])
+    expect(arrows.map(arrowText)).toEqual(['vote yes', 'vote yes'])
     expect(new Set(notes.flatMap(({ name }) => name?.text ?? []))).toEqual(new Set(['locks']))
   })
 })
@@ -128,7 +130,7 @@ test("a violation's label doesn't hide a message that passes it", () => {
 
 test('in text, a message that is in flight for a whole step leaves in the step that sent it', () => {
   const { text } = played(...BEGIN, 'deliver prepare rm1', 'deliver prepare rm2', 'deliver vote')
-  expect(text('whole').join('\n')).toMatch(/yes ╭──●.*prepare ╰─▶.*◀─+yes──╯/s)
+  expect(text('whole').join('\n')).toMatch(/yes ╭──●.*prepare ╰─▶.*◀─+vote yes──╯/s)
 })
 
 test('a legend leaves out the identifier of a property that the verdict states', () => {
@@ -203,7 +205,12 @@ describe('on the website', () => {
     const layouts = [
       layOutDown(played(...FAULTS).diagram, width),
       layOutAcross(
-        played(...PBFT.with(1, '# Draw: across, submit as request, submit_ok as reply')).diagram,
+        played(
+          ...PBFT.with(
+            1,
+            '# Draw: across, submit as request, prePrepare as propose, prepare as prepare, commit as commit, submit_ok as reply',
+          ),
+        ).diagram,
         width,
       ),
     ]
@@ -254,14 +261,14 @@ describe('in a terminal', () => {
       const lines = pictureLines(figure, last - 1, 76, null).map(lineText)
       expect(lines).toMatchInlineSnapshot(`
         [
-          "                1   prepared",
-          "★ r0  V0       (A)  ·",
-          "  r1  V0       (A)  1",
-          "  r2  V0       (A)  ·",
-          "✗ r3  down V0  (A)  ·",
+          "                      1   prepared",
+          "★ r0  view 0         (A)  ·",
+          "  r1  view 0         (A)  1",
+          "  r2  view 0         (A)  ·",
+          "✗ r3  down (view 0)  (A)  ·",
           "[entry] committed   (entry) not known to be committed",
-          "in flight  prepare 1=A  r1→r0,r2,r3✗  r2→r0,r3✗  r3→r0,r1,r2",
-          "           commit 1=A  r1→r0,r2,r3✗",
+          "in flight  PREPARE A  r1→r0,r2,r3✗  r2→r0,r3✗  r3→r0,r1,r2",
+          "           COMMIT A  r1→r0,r2,r3✗",
         ]
       `)
     })
@@ -301,13 +308,13 @@ describe('in a terminal', () => {
     const { text } = played(...PBFT)
     expect(text(7)).toMatchInlineSnapshot(`
       [
-        "                      pre-prepare         voting",
-        "             submit A             prepare 1=A commit 1=A      done, 1",
-        "ann ─────────────●────────────────────────────────────────────────▲───",
-        "r0  ─────────────▼──────────●──────────▲─▲───────●─▲─▲─── 1=A ────●───",
-        "r1  ────────────────────────▼──────────●─▲───────▼─●─▲─── 1=A ────────",
-        "r2  ────────────────────────▼──────────▼─●───────▼─▼─●─── 1=A ────────",
-        "r3   ✗ crash ╌╌╌╌╌╌╌╌╌╌╌╌╌╌╌✗╌╌╌╌╌╌╌╌╌╌✗╌✗╌╌╌╌╌╌╌✗╌✗╌✗╌╌╌╌╌╌╌╌╌╌╌╌╌╌╌╌",
+        "                      pre-prepare       voting",
+        "             submit A             PREPARE A COMMIT A                REPLY",
+        "ann ─────────────●─────────────────────────────────────────────────────▲──",
+        "r0  ─────────────▼──────────●─────────▲─▲─────●─▲─▲── executed: 1=A ───●──",
+        "r1  ────────────────────────▼─────────●─▲─────▼─●─▲── executed: 1=A ──────",
+        "r2  ────────────────────────▼─────────▼─●─────▼─▼─●── executed: 1=A ──────",
+        "r3   ✗ crash ╌╌╌╌╌╌╌╌╌╌╌╌╌╌╌✗╌╌╌╌╌╌╌╌╌✗╌✗╌╌╌╌╌✗╌✗╌✗╌╌╌╌╌╌╌╌╌╌╌╌╌╌╌╌╌╌╌╌╌╌╌",
       ]
     `)
     expect(text(14)).toHaveLength(11)

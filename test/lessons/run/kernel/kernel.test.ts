@@ -179,7 +179,7 @@ describe.each(['screen', 'pipe'] as const)('at a prompt for a %s', { tags: 'full
   }
 
   test.each([
-    ['a verb', 'write', 'const write = 5', /write_ok/],
+    ['a verb', 'write', 'const write = 5', /write ok/],
     ['a node', 'n1', 'let n1 = 5', /^n1: follower/],
     ["one of the prompt's words", 'status', 'const status = 5', /n1.*n2.*n3/s],
   ])('a declared variable wins over %s', async (_, name, declaration, answer) => {
@@ -203,7 +203,7 @@ describe.each(['screen', 'pipe'] as const)('at a prompt for a %s', { tags: 'full
   test('a challenge refuses a verb that another cell accepts, and takes its long form', async () => {
     start()
     await ask({ kind: 'cell', id: 'first' })
-    expect(await print('begin t2')).toContain('begin_ok')
+    expect(await print('begin t2')).toContain('reply committed, t2')
     await ask({ kind: 'cell', id: 'doubt' })
     const steps = countSteps()
     expect((await type('begin t2')).kind).toBe('problem')
