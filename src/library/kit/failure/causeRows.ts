@@ -53,7 +53,7 @@ function describeLate({ sent, original }: LateDelivery, steps: readonly StepReco
 
 /**
  * For each step that sends, delivers or loses a request with a `seq`, returns the label with that number. The
- * arrow of a retry says only `#5 again`, because a longer label would be cut off before the mark.
+ * arrow of a retry says only `seq 5 again`, because a longer label would be cut off before the mark.
  */
 function requestLabels(model: Model, steps: readonly StepRecord[]): (LocalizableText | null)[] {
   const requests = new Set<string>()
