@@ -6,7 +6,7 @@ import { readWholeLabel } from '../labels.ts'
 import type { Trace } from '../live/chronicle.ts'
 import type { Selection } from '../shown/selection.ts'
 
-/** A part such as `term 1`, `on t1` or `seq 2 of shard x`. */
+/** A part such as `term 1`, `on t1` or `zxid 1.2`. */
 const NUMBERED = /^[^=]*\d[^=]*$/
 
 /**

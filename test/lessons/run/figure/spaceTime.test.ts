@@ -320,3 +320,32 @@ describe('in a terminal', () => {
     expect(text(14)).toHaveLength(11)
   })
 })
+
+describe("a figure's labels", () => {
+  const ELECTION = ['fire n1 election', 'deliver RequestVote n2']
+  const labelsOf = (show: string, ...commands: string[]) => {
+    const { diagram } = played(
+      `# Show: ${show}`,
+      '# Draw: down',
+      '#: It begins.',
+      'cluster raft-election',
+      ...commands,
+    )
+    return [...new Set(diagram.arrows.map(({ label }) => label.text))]
+  }
+
+  test('leave out a term that never varies', () => {
+    expect(labelsOf('send RequestVote', ...ELECTION)).toEqual(['RequestVote'])
+  })
+
+  test('keep a term that tells two messages apart', () => {
+    expect(labelsOf('send RequestVote', ...ELECTION, ...ELECTION)).toEqual([
+      'RequestVote term 1',
+      'RequestVote term 2',
+    ])
+  })
+
+  test('keep a part that the author promotes', () => {
+    expect(labelsOf('send RequestVote with lastLogTerm', ...ELECTION)).toEqual(['RequestVote lastLogTerm 0'])
+  })
+})

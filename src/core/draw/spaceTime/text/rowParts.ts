@@ -20,7 +20,7 @@ export interface TextFrame {
   readonly columns: ReadonlyMap<string, number>
   /** Whether a label beside an arrow prefers the side on which it covers no lane, whose label it would seem to be. */
   readonly sparesLanes?: boolean
-  /** Whether a text about the whole system stands in the margin, as in a lab, whose lanes are mostly blank. */
+  /** Whether a text about the whole system is written in the margin, as in a lab, whose lanes are mostly blank. */
   readonly hasMarginNotes?: boolean
 }
 
